@@ -1,3 +1,5 @@
+import os
+
 import pytest
 
 from omerta import Node, OmertaError
@@ -41,24 +43,27 @@ def test_a_task_without_a_result_fails_the_job_and_the_others_are_downloaded(fak
     assert (tmp_path / "got/0/out/a").read_text() == "0/out/a"
 
 
-def test_a_download_reports_stale_files_keeps_them_and_writes_the_table(fake, view, tmp_path):
+def test_a_download_sets_the_files_from_before_a_retry_aside_and_writes_the_table(fake, view, tmp_path):
     view["ends"][1] |= {"argument": "=1+1", "provider_name": "lab", "problem": "a, b"}
     view["ends"][0] |= {"argument": "-3 dB"}
     got = tmp_path / "got"
-    for name in ("0.out", "0.err", "0/result", "got/0/deep/partial", "got/1.out", "got/notes.txt"):
+    for name in ("0.out", "0.err", "0/result", "got/0/deep/partial", "got/0.out", "got/notes.txt"):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(name)
 
     with pytest.raises(FileExistsError, match="another job"):
         Node(fake.folder).job("a").download(got)
-    assert not (got / "0.out").exists()
+    assert (got / "0.out").read_text() == "got/0.out"
+    os.utime(got / "0.out", (0, 0))
     (got / ".omerta-job").write_text("abc\n")
 
-    with pytest.warns(UserWarning, match="deep/partial"):
-        stale = Node(fake.folder).job("a").download(got)
+    moved = Node(fake.folder).job("a").download(got)
 
-    assert stale == [got / "0/deep/partial", got / "1.out"]
-    assert all(each.exists() for each in stale)
+    assert moved == [got / "earlier/0/deep/partial"]
+    assert moved[0].exists()
+    assert [each.name for each in (got / "0").rglob("*") if each.is_file()] == ["result"]
+    (got / "0/plot").write_text("the user's")
+    assert Node(fake.folder).job("a").download(got) == []
     assert (got / "tasks.csv").read_text().splitlines() == [
         "task,exit_code,seconds,begun,machine,provider,provider_name,argument,problem",
         '0,0,1,,,p,lab,\'=1+1,"a, b"',

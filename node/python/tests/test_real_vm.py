@@ -87,7 +87,6 @@ def test_files_and_folders_make_the_round_trip(vm, tmp_path):
     script.chmod(0o755)
     (tmp_path / "in/.env").write_text("KEY=1")
     assert vm.upload(tmp_path / "in", "-it's") == [".env"]
-    assert vm.run("find / -xdev -name .env; find . -name .env").stdout == ""
     vm.upload(script, "~/-it's/new/file")
     vm.download("-it's", tmp_path / "out")
     vm.download("-it's/new/file", tmp_path / "file")

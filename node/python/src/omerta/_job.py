@@ -2,7 +2,6 @@
 
 import os
 import time
-import warnings
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -14,7 +13,6 @@ from omerta._connection import Json, ask, left_out, log, provider_names
 from omerta._options import Credits, VMOptions
 
 _POLL_SECONDS = 0.5
-_NAMED_MAX = 8
 _NO_LISTS = {"ends": 2**31 - 1, "lines": 2**63 - 1}
 _VM_FIELDS = {
     "memory_mib": "memory_bytes",
@@ -167,13 +165,10 @@ class Job:
     def download(self, folder: str | os.PathLike[str]) -> list[Path]:
         """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended, and write tasks.csv.
 
-        A folder with another job's results is refused with FileExistsError. Other files among the results, such as
-        those from before a retry, are kept. They are returned, and named in a warning.
+        A folder with another job's results is refused with FileExistsError. Files that only a task's result from
+        before a retry has are moved to earlier/TASK/, and returned.
         """
-        stale = _results.download(ask(self._socket, "job", id=self.id), Path(folder))
-        if stale:
-            warnings.warn(f"these files are not results of the job {self.id}: {_some(stale)}", stacklevel=2)
-        return stale
+        return _results.download(ask(self._socket, "job", id=self.id), Path(folder))
 
     def retry(
         self, command: str | Sequence[str] | None = None, *, stored_inputs: bool = False, **options: Unpack[JobOptions]
@@ -188,11 +183,6 @@ class Job:
     def end(self) -> None:
         """Release the job's VMs. Finished results are kept."""
         ask(self._socket, "job_end", id=self.id)
-
-
-def _some(names: Sequence[object]) -> str:
-    more = f" and {len(names) - _NAMED_MAX} more" if len(names) > _NAMED_MAX else ""
-    return ", ".join(repr(str(each)) for each in names[:_NAMED_MAX]) + more
 
 
 def submission(command: str | Sequence[str], options: JobOptions) -> Json:

@@ -11,7 +11,6 @@ from pathlib import Path
 from omerta._connection import Json
 
 _COLUMNS = ("task", "exit_code", "seconds", "begun", "machine", "provider", "provider_name", "argument", "problem")
-_RESULT_NAME = re.compile(r"[0-9]+(\.out|\.err)?")
 _JOB_FILE = re.compile(r"[0-9]+\.(out|err)|tasks\.csv")
 _MARK = ".omerta-job"
 # What a spreadsheet would compute, unless it is a signed quantity such as "-3 dB".
@@ -19,22 +18,33 @@ _FORMULA = re.compile(r"(?![+-](Infinity|[0-9.]+([eE][+-]?[0-9]+)?)( ?([^\W\d_]|
 
 
 def download(view: Json, target: Path) -> list[Path]:
-    """Return the files in the places of results that are none of this job's."""
+    """Return the files from before a retry that have moved to `earlier`."""
     _claim(view, target)
     source = Path(view["results"])
     ends = sorted(view["ends"], key=lambda each: each["task"])
-    copied = set()
+    moved = []
     for task in (each["task"] for each in ends if not each["given_up"]):
-        for path in [source / f"{task}.out", source / f"{task}.err", *(source / str(task)).rglob("*")]:
+        moved += _set_aside(source, target, task)
+        for path in [*(source / str(task)).rglob("*"), source / f"{task}.err", source / f"{task}.out"]:
             if not path.is_dir():
-                copied.add(copy := target / path.relative_to(source))
-                with _replacing(copy) as draft:
+                with _replacing(target / path.relative_to(source)) as draft:
                     shutil.copy2(path, draft)
     with _replacing(target / "tasks.csv") as draft, draft.open("w", encoding="utf-8", newline="") as table:
         csv.writer(table).writerows([_COLUMNS, *([_field(end, name) for name in _COLUMNS] for end in ends)])
-    places = [each for each in target.iterdir() if _RESULT_NAME.fullmatch(each.name)]
-    found = (path for place in places for path in [place, *place.rglob("*")])
-    return sorted(path for path in found if not path.is_dir() and path not in copied)
+    return moved
+
+
+def _set_aside(source: Path, target: Path, task: int) -> list[Path]:
+    """Move the files that only a task's earlier result has. The time of TASK.out tells it from the present one."""
+    old, new = (folder / f"{task}.out" for folder in (target, source))
+    if not old.exists() or old.stat().st_mtime_ns // 10**6 == new.stat().st_mtime_ns // 10**6:
+        return []
+    names = sorted(path.relative_to(target) for path in (target / str(task)).rglob("*") if not path.is_dir())
+    moved = []
+    for name in (name for name in names if not (source / name).is_file()):
+        (aside := target / "earlier" / name).parent.mkdir(parents=True, exist_ok=True)
+        moved.append((target / name).replace(aside))
+    return moved
 
 
 def _claim(view: Json, target: Path) -> None:

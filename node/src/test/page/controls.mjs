@@ -205,7 +205,7 @@ await tell([ann, bob], async () => {
     await go(annPage, 'Jobs');
     await sees(annPage, 'You have no jobs');
     await look(annPage, 'jobs-empty');
-    const job = await ann.submit({line: `'echo' '${MARKUP}'`, count: 3, machines: 1, tries: 1, policy: {queue: true},
+    const job = await ann.submit({line: `'echo' '${MARKUP}'\nsleep 1`, count: 3, machines: 1, tries: 1, policy: {queue: true},
       machine: {image: 'small', cpus: 64, memory_bytes: 2 ** 28, seconds: 600}});
     await sees(annPage, `echo '${MARKUP}'`);
     await look(annPage, 'jobs-waiting');
@@ -214,6 +214,16 @@ await tell([ann, bob], async () => {
     await go(annPage, 'Logs');
     await sees(annPage, 'log ' + MARKUP);
     assert.equal(await annPage.locator('#logs pre').textContent(), `log ${MARKUP}\nend`);
+    assert.equal(await annPage.getByRole('group', {name: 'Script'}).innerText(), `echo '${MARKUP}'\nsleep 1`);
+    const log = annPage.locator('#logs pre');
+    const grow = async (/** @type {string} */ last) => {
+      fs.appendFileSync(job.results + '/logs/0.1.out', '\nline'.repeat(50) + last);
+      await sees(annPage, last);
+      return log.evaluate(box => box.scrollHeight - box.scrollTop - box.clientHeight < 2);
+    };
+    assert.ok(await grow('followed'));
+    await log.evaluate(box => box.scrollTo(0, 0));
+    assert.ok(!await grow('left alone'));
     await annPage.locator('#task').fill('3');
     await sees(annPage, 'the numbers 0 to 2');
     assert.equal(await annPage.locator('main img, main i').count(), 0);
@@ -221,6 +231,8 @@ await tell([ann, bob], async () => {
     await look(annPage, 'job-stop');
     await press(annPage, 'Stop the job');
     await sees(annPage, /^Stopped$/);
+    fs.writeFileSync(job.results + '/../ended', 'the rest of the spending limit pays for no VM');
+    await sees(annPage, 'The rest of the spending limit pays for no VM');
   });
 
   await step('the start at login is switched on, and a backup is downloaded that restores', async () => {

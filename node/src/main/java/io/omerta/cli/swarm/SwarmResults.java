@@ -39,7 +39,6 @@ final class SwarmResults {
     private final MachineDeskOptions desk;
     private final @Nullable Path out;
     private final NavigableMap<Integer, JsonNode> ends = new TreeMap<>();
-    private final List<String> mixed = new ArrayList<>();
 
     /** Where output files go; null if the job has none. */
     private @Nullable Path outputs;
@@ -222,16 +221,14 @@ final class SwarmResults {
     }
 
     private void bringOut(Path results, int task) throws IOException {
-        if (outputs != null && ResultFiles.copy(new JobFolder(results).outputs(task), outputs.resolve("" + task))) {
-            mixed.add("" + task);
+        Path folder = out == null ? outputs : out;
+        if (folder != null) {
+            ResultFiles.copyTask(new JobFolder(results), task, Files.createDirectories(folder));
         }
-        for (String kind : List.of(".out", ".err")) {
-            Path file = results.resolve(task + kind);
-            if (out != null) {
-                ResultFiles.copyFile(file, out.resolve(task + kind));
-            } else {
+        if (out == null) {
+            for (String kind : List.of(".out", ".err")) {
                 PrintStream stream = (kind.equals(".out") ? terminal.out() : terminal.err()).stream();
-                Files.copy(file, stream);
+                Files.copy(results.resolve(task + kind), stream);
                 if (stream.checkError()) {
                     throw new IOException("the disk of the output is full, or nobody reads it");
                 }
@@ -267,7 +264,6 @@ final class SwarmResults {
                         .println("task " + end.path("task").asInt() + ": "
                                 + DeskClient.printable(
                                         names.annotate(end.path("problem").asText()))));
-        tell(mixed, "also have files of an earlier run in their folder");
         tell(failed, "failed");
         tell(missing, "brought no result");
         tell(twice, "may have run more than once");

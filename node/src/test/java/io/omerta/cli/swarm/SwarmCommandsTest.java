@@ -19,6 +19,7 @@ import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,12 +103,16 @@ class SwarmCommandsTest {
     @Test
     void resultsNameProblemsPartialOutputAndTheRealCost() throws IOException {
         write("got/0/stale", "");
+        write("got/.omerta-job", "abc");
+        write("got/0.out", "before the retry");
+        Files.setLastModifiedTime(folder.resolve("got/0.out"), FileTime.fromMillis(0));
         assertEquals(2, run("swarm retry abc --sum 3 --out ~/got"));
         assertEquals(3_000_000, requests.get(1).path("micros_max").asLong());
         for (String line :
-                List.of("task 0: --output b matches nothing\n", "failed: 0\n", "earlier run in their folder: 0\n")) {
+                List.of("task 0: --output b matches nothing\n", "failed: 0\n")) {
             assertTrue(said.err().contains(line), said.err());
         }
+        assertTrue(Files.exists(folder.resolve("got/earlier/0/stale")) && Files.notExists(folder.resolve("got/0/stale")));
         assertTrue(said.err().endsWith("1 of 2 tasks done, 1 of them failed, for 0.2 credits\n"), said.err());
         assertEquals(2, JobFolder.content(folder.resolve("got/partial")).size());
     }

@@ -1,8 +1,10 @@
 package io.omerta.node.swarm;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -39,32 +41,56 @@ public final class ResultFiles {
         }
     }
 
-    public static void copyFile(Path from, Path to) throws IOException {
+    private static void copyFile(Path from, Path to) throws IOException {
         replace(to, draft -> Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES));
     }
 
-    /** Copies a file or folder if it exists; returns whether the target also holds files from elsewhere. */
-    public static boolean copy(Path from, Path to) throws IOException {
-        if (!Files.exists(from)) {
-            return Files.exists(to);
-        }
-        if (!Files.isDirectory(from)) {
+    /** Copies a file or folder if it exists. */
+    private static void copy(Path from, Path to) throws IOException {
+        if (Files.isDirectory(from)) {
+            if (Files.exists(to, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
+                Files.deleteIfExists(to);
+            }
+            Files.createDirectories(to);
+            for (Path each : JobFolder.content(from)) {
+                copy(each, to.resolve(from.relativize(each)));
+            }
+        } else if (Files.exists(from)) {
             copyFile(from, to);
-            return false;
         }
-        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
-            Files.deleteIfExists(to);
+    }
+
+    /**
+     * Copies the output files and logs of a task. If they replace a result from before a retry, the files that only that one has move to
+     * {@code earlier}. The time of {@code TASK.out}, which is copied last, tells the two apart.
+     */
+    public static void copyTask(JobFolder job, int task, Path to) throws IOException {
+        Path log = job.results().resolve(task + ".out");
+        File copied = to.resolve(task + ".out").toFile();
+        if (Files.exists(log) && copied.exists() && copied.lastModified() != log.toFile().lastModified()) {
+            setAside(job.outputs(task), to.resolve("" + task), to.resolve("earlier").resolve("" + task));
         }
-        Files.createDirectories(to);
-        boolean hasOthers = false;
-        List<Path> content = JobFolder.content(from);
-        for (Path each : content) {
-            hasOthers |= copy(each, to.resolve(from.relativize(each)));
+        for (String suffix : List.of("", ".err", ".out")) {
+            copy(job.results().resolve(task + suffix), to.resolve(task + suffix));
         }
-        return hasOthers
-                || JobFolder.content(to).stream()
-                        .map(each -> to.relativize(each))
-                        .anyMatch(name -> !name.toString().startsWith(DRAFT) && !Files.exists(from.resolve(name)));
+    }
+
+    private static void setAside(Path result, Path copy, Path aside) throws IOException {
+        if (Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path each : JobFolder.content(copy)) {
+                Path name = copy.relativize(each);
+                setAside(result.resolve(name), each, aside.resolve(name));
+            }
+        } else if (!Files.isRegularFile(result)
+                && Files.exists(copy, LinkOption.NOFOLLOW_LINKS)
+                && !String.valueOf(copy.getFileName()).startsWith(DRAFT)) {
+            Files.createDirectories(aside.resolveSibling(""));
+            try {
+                Files.move(copy, aside, StandardCopyOption.ATOMIC_MOVE);
+            } catch (NoSuchFileException moved) {
+                // The node and a command are both at work.
+            }
+        }
     }
 
     /** Copies the logs and output files of a job that is over; those of unfinished tasks go to {@code partial}. */
@@ -75,9 +101,7 @@ public final class ResultFiles {
             if (!Files.exists(job.results().resolve(task + ".out"))) {
                 unfinished.add("" + task);
             }
-            for (String suffix : List.of("", ".out", ".err")) {
-                copy(job.results().resolve(task + suffix), to.resolve(task + suffix));
-            }
+            copyTask(job, task, to);
         }
         copyPartial(job, unfinished, to.resolve("partial"));
     }

@@ -305,6 +305,17 @@ class JobsIT {
     }
 
     @Test
+    void aJobThatHasSpentItsLimitStillSaysSoAfterARestart() throws Exception {
+        fleet.add(1, 1, 5);
+        KeptJob poor = jobs.begin(order("poor", "true", ",'sum':4,'queue':false"), null);
+        await(() -> poor.state() == Job.State.ENDED);
+        jobs.close();
+        start();
+
+        assertEquals("the rest of the spending limit pays for no VM", jobs.all().get(0).stoppedBecause());
+    }
+
+    @Test
     void resultsThatReachAJobsFolderWhileItWaitsAreNotReplaced() throws Exception {
         Path got = Files.createDirectory(folder.resolve("got"));
         KeptJob late = begin("late", "echo late", ",'out':'~/got'");
