@@ -166,6 +166,7 @@ await tell([ann, bob], async () => {
     await annPage.keyboard.press('Escape');
     await third.continue();
     await sees(annPage, /Payment of 5000.5 to bob: This computer can spend/);
+    assert.equal(await annPage.locator('#said').innerText(), '');
     await annPage.unrouteAll({behavior: 'wait'});
     await look(annPage, 'money-late-answers');
     for (const left of [1, 0]) {

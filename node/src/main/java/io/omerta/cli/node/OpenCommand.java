@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Opens the owner's page. It ends soon, whatever becomes of the page, since its arguments may hold an invite. */
+/** Opens the owner's page. It ends soon, whatever becomes of the page. */
 @Command(
         name = "open",
         description =

@@ -79,6 +79,7 @@ const answers = new Map();
 
 /** @param {string} key @param {string} style classes, each after a dot @param {string} text */
 function report(key, style, text) {
+  say(''); // it may be about another order
   answers.set(key, element('div.banner.row' + style, {'data-key': key}, element('p', {}, withCommands(text)), button('', 'dismiss', 'Dismiss', key)));
   show('answers', [...answers.values()].map(each => each.cloneNode(true)));
 }

@@ -102,7 +102,7 @@ export const money = {
         : wallet.incoming_credits !== '0' ? `${credits(wallet.incoming_credits)} more are on their way` : 'On rentals and payments'),
       sum('Earned by lending', earnings.lending_credits, `${duration(earnings.seconds_lent)} lent`),
       sum('Spent on rentals', earnings.renting_credits, `${duration(earnings.seconds_used)} used`),
-      sum('Grants and gifts', earnings.grants_and_gifts_credits, `You gave ${credits(earnings.payments_made_credits)}`),
+      sum('Grants and gifts', earnings.grants_and_gifts_credits, `You gave ${earnings.payments_made_credits}`),
     ]);
     show('hours', chart(earnings.days));
     show('histories', history('Recent rentals', earnings.rentals.map(rental)),
