@@ -1,8 +1,8 @@
 package io.omerta.cli.agent;
 
-import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.swarm.RequestFields;
+import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
 import io.omerta.node.api.TaskPlan;
 import io.omerta.node.swarm.JobOrder;

@@ -2,14 +2,14 @@ package io.omerta.cli.agent;
 
 import static io.omerta.node.swarm.ResultFiles.copyAll;
 
-import io.omerta.node.api.NoAnswerException;
-import io.omerta.node.api.Request;
-import io.omerta.node.api.JobRequests;
-import io.omerta.node.api.JobRequests.SubmitJob;
-import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.JobRequests.Sources;
+import io.omerta.node.api.JobRequests.SubmitJob;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.Request;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.Uninterrupted;
@@ -17,7 +17,6 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.LeftOut;
-import io.omerta.node.swarm.Submission;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -92,8 +91,7 @@ final class JobTools {
                         "Ends a job, releases its VMs and fetches the results so far.",
                         false,
                         new ToolInput().text("job", "Its id, from swarm_run."),
-                        (arguments, say) ->
-                                report(end( mine(arguments))).toPrettyString()));
+                        (arguments, say) -> report(end(mine(arguments))).toPrettyString()));
     }
 
     /** Lets a tool see the money that finished jobs have left over. */
@@ -101,7 +99,7 @@ final class JobTools {
         return new AgentTool(tool.name(), tool.description(), tool.readOnly(), tool.input(), (arguments, say) -> {
             for (String job : spending.openJobs()) {
                 try {
-                    settle(view( job));
+                    settle(view(job));
                 } catch (RentException forgotten) {
                     spending.jobSettled(job, OptionalLong.empty());
                 }
@@ -125,12 +123,12 @@ final class JobTools {
     }
 
     private JsonNode view(String job) throws IOException {
-return DeskClient.ask(socket, new JobRequests.ViewJob(job, 0, 0));
-}
+        return DeskClient.ask(socket, new JobRequests.ViewJob(job, 0, 0));
+    }
 
-private JsonNode end(String job) throws IOException {
-return DeskClient.ask(socket, new JobRequests.EndJob(job));
-}
+    private JsonNode end(String job) throws IOException {
+        return DeskClient.ask(socket, new JobRequests.EndJob(job));
+    }
 
     private String mine(ToolArguments arguments) throws IOException {
         String job = arguments.text("job");
@@ -151,7 +149,7 @@ return DeskClient.ask(socket, new JobRequests.EndJob(job));
             return (submitted.leftOut().isEmpty() ? answer : submitted.leftOut().addTo(answer)).toPrettyString();
         } catch (InterruptedException | ClosedByInterruptException cancelled) {
             boolean unused = Thread.interrupted();
-            settle(end( submission.await().job()));
+            settle(end(submission.await().job()));
             throw cancelled;
         }
     }
@@ -175,7 +173,9 @@ return DeskClient.ask(socket, new JobRequests.EndJob(job));
                 order.put("inputs", archive.toString());
                 order.set("sources", Binding.write(Sources.of(out.results(), arguments.texts("inputs"))));
             }
-            Request request = arguments.has("job") ? Binding.read(order, JobRequests.RetryJob.class) : Binding.read(order, SubmitJob.class);
+            Request request = arguments.has("job")
+                    ? Binding.read(order, JobRequests.RetryJob.class)
+                    : Binding.read(order, SubmitJob.class);
             try (DeskClient node = DeskClient.open(socket)) {
                 spending.reserveSum(reservation, micros);
                 String job = node.ask(request, line -> {}).path("id").asText();
@@ -185,12 +185,12 @@ return DeskClient.ask(socket, new JobRequests.EndJob(job));
         } catch (RentException refused) {
             spending.dropped(reservation); // not after a broken connection: the job may have started
             throw refused;
-} catch (NoAnswerException e) {
-if (!e.mayTakeEffect()) {
-spending.dropped(reservation);
-}
-throw e;
-} finally {
+        } catch (NoAnswerException e) {
+            if (!e.mayTakeEffect()) {
+                spending.dropped(reservation);
+            }
+            throw e;
+        } finally {
             Files.deleteIfExists(archive);
         }
     }
@@ -212,19 +212,18 @@ throw e;
             return JobArguments.fields(arguments, machine);
         }
         String job = mine(arguments);
-        String cost = view( job).path("credits_at_most").asText("0");
+        String cost = view(job).path("credits_at_most").asText("0");
         if (micros < Amount.micros(cost)) { // the new sum takes the place of the old one in the agents' limit
             throw new ToolException("the sum includes the job's cost so far, up to " + cost + " credits; raise it");
         }
-        ObjectNode retry =
-                JobArguments.changes(arguments, machine).put("id", job);
+        ObjectNode retry = JobArguments.changes(arguments, machine).put("id", job);
         return arguments.flag("stored_inputs") ? retry.put("stored_inputs", true) : retry;
     }
 
     private ObjectNode follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
         long began = System.nanoTime();
         String said = "";
-        JsonNode view = view( job);
+        JsonNode view = view(job);
         while (!isOver(view) && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)) {
             String progress = "job " + job + ": " + view.path("ends").size() + " of " + view.path("tasks")
                     + " tasks done. " + view.path("waiting_for").asText();
@@ -233,7 +232,7 @@ throw e;
                 said = progress;
             }
             Thread.sleep(POLL_MILLIS);
-            view = view( job);
+            view = view(job);
         }
         return report(view);
     }

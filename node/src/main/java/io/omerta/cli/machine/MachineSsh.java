@@ -1,11 +1,11 @@
 package io.omerta.cli.machine;
 
-import io.omerta.node.api.VmRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.shell.MachineShell;

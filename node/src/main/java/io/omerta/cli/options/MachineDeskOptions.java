@@ -1,7 +1,6 @@
 package io.omerta.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.api.Commands;
 import io.omerta.node.api.NoAnswerException;
 import io.omerta.node.api.Request;
 import io.omerta.node.api.VmRequests.Rent;
@@ -28,11 +27,11 @@ public final class MachineDeskOptions {
     }
 
     /**
- * Has a command carried out by the running node.
- *
- * @param say takes a line for each step
- */
-public JsonNode ask(Request request, Consumer<String> say) {
+     * Has a command carried out by the running node.
+     *
+     * @param say takes a line for each step
+     */
+    public JsonNode ask(Request request, Consumer<String> say) {
         return ask(folder(), request, say);
     }
 

@@ -1,6 +1,5 @@
 package io.omerta.cli.swarm;
 
-import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,11 +7,10 @@ import io.omerta.cli.machine.MachineWishOptions;
 import io.omerta.cli.machine.RemoteCommand;
 import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.JobRequests.Sources;
 import io.omerta.node.api.TaskPlan;
-import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.swarm.JobOrder;
-import io.omerta.node.swarm.Submission;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;

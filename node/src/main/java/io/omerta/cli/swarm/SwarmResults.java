@@ -1,11 +1,11 @@
 package io.omerta.cli.swarm;
 
-import io.omerta.node.api.JobRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;

@@ -1,13 +1,11 @@
 package io.omerta.cli.swarm;
 
-import io.omerta.node.api.Binding;
-import io.omerta.node.api.JobRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.api.Commands;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.JobRequests;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +55,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode changes = options.changes(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
-        Supplier<JsonNode> view =
-                () -> desk.ask(new JobRequests.ViewJob(id, 0, 0));
+        Supplier<JsonNode> view = () -> desk.ask(new JobRequests.ViewJob(id, 0, 0));
         results.requireFreeFolder(view);
         options.keepFilter(view);
         if (usesStoredInputs) {
@@ -67,8 +64,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
         Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
 
         options.addOut(changes);
-        JsonNode job =
-                desk.ask(Binding.read(changes.put("id", id), JobRequests.RetryJob.class));
+        JsonNode job = desk.ask(Binding.read(changes.put("id", id), JobRequests.RetryJob.class));
         inputs.ifPresent(archive -> archive.toFile().delete());
         terminal.err()
                 .println("job " + job.path("id").asText() + ": "

@@ -1,14 +1,14 @@
 package io.omerta.cli.swarm;
 
-import io.omerta.node.api.Binding;
-import io.omerta.node.api.JobRequests.SubmitJob;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.JobRequests.SubmitJob;
 import io.omerta.node.service.NodeRefusedException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;

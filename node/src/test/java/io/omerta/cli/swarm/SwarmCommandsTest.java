@@ -3,13 +3,13 @@ package io.omerta.cli.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.StandInServer;
@@ -108,11 +108,11 @@ class SwarmCommandsTest {
         Files.setLastModifiedTime(folder.resolve("got/0.out"), FileTime.fromMillis(0));
         assertEquals(2, run("swarm retry abc --sum 3 --out ~/got"));
         assertEquals(3_000_000, requests.get(1).path("micros_max").asLong());
-        for (String line :
-                List.of("task 0: --output b matches nothing\n", "failed: 0\n")) {
+        for (String line : List.of("task 0: --output b matches nothing\n", "failed: 0\n")) {
             assertTrue(said.err().contains(line), said.err());
         }
-        assertTrue(Files.exists(folder.resolve("got/earlier/0/stale")) && Files.notExists(folder.resolve("got/0/stale")));
+        assertTrue(
+                Files.exists(folder.resolve("got/earlier/0/stale")) && Files.notExists(folder.resolve("got/0/stale")));
         assertTrue(said.err().endsWith("1 of 2 tasks done, 1 of them failed, for 0.2 credits\n"), said.err());
         assertEquals(2, JobFolder.content(folder.resolve("got/partial")).size());
     }

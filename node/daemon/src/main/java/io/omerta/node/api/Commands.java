@@ -88,8 +88,6 @@ public final class Commands {
             entry("pool", JobRequests.StartPool.class),
             entry("pool_scale", JobRequests.ScalePool.class));
 
-    
-
     private static final Map<Class<?>, String> NAMES =
             RECORDS.entrySet().stream().collect(Collectors.toUnmodifiableMap(Map.Entry::getValue, Map.Entry::getKey));
 

@@ -1,9 +1,5 @@
 package io.omerta.node.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,6 +49,4 @@ public record JobPolicy(
                 : Double.NaN;
         return new JobPolicy(queue, defaultTries, share, kinds.contains("failed"), kinds.contains("slow"));
     }
-
-    
 }

@@ -1,10 +1,10 @@
 package io.omerta.node.api;
 
-import java.nio.file.Path;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.api.VmRequests.Rent;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,17 +37,35 @@ public final class JobRequests {
             @Default Sources sources,
             @Default String out,
             @Default List<String> resultFolders,
-            @Default boolean held) implements Request {
+            @Default boolean held)
+            implements Request {
         /** The same with its files packed. */
         public SubmitJob packed(Path archive, Filter leftOut, Sources origin) {
-            return new SubmitJob(line, each, count, machines, tries, microsMax, away, machine, plan, policy, null, archive.toString(), leftOut, origin, out, resultFolders, held);
+            return new SubmitJob(
+                    line,
+                    each,
+                    count,
+                    machines,
+                    tries,
+                    microsMax,
+                    away,
+                    machine,
+                    plan,
+                    policy,
+                    null,
+                    archive.toString(),
+                    leftOut,
+                    origin,
+                    out,
+                    resultFolders,
+                    held);
         }
     }
 
     /** What was left out of packed inputs. */
     public record Filter(@Default List<String> exclude) {
-public static final Filter NONE = new Filter(List.of());
-}
+        public static final Filter NONE = new Filter(List.of());
+    }
 
     /**
      * Where packed inputs came from.

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.api.Routes.Route;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.OwnersSocket;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;

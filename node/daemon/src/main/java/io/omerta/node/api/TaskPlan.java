@@ -1,11 +1,6 @@
 package io.omerta.node.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +30,19 @@ public record TaskPlan(
         @Default long taskSeconds,
         @Default boolean cacheInputs) {
     static final long OUTPUT_BYTES_USUAL = 1L << 30;
-static final long CHECKPOINT_SECONDS_USUAL = 120;
+    static final long CHECKPOINT_SECONDS_USUAL = 120;
 
-/** A bare command. */
-    public static final TaskPlan NONE = new TaskPlan(false, List.of(), TaskPlan.OUTPUT_BYTES_USUAL, Map.of(), "", List.of(), "", TaskPlan.CHECKPOINT_SECONDS_USUAL, 0);
+    /** A bare command. */
+    public static final TaskPlan NONE = new TaskPlan(
+            false,
+            List.of(),
+            TaskPlan.OUTPUT_BYTES_USUAL,
+            Map.of(),
+            "",
+            List.of(),
+            "",
+            TaskPlan.CHECKPOINT_SECONDS_USUAL,
+            0);
 
     /** Linux allows 128 KiB in one argument, and quoting adds to a text. */
     private static final int TEXT_MAX = 16_000;
@@ -136,6 +140,4 @@ static final long CHECKPOINT_SECONDS_USUAL = 120;
             throw new IllegalArgumentException(otherwise);
         }
     }
-
-    
 }

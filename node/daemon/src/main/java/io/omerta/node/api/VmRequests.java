@@ -118,7 +118,8 @@ public final class VmRequests {
 
     public record Upload(String id, String local, String path) implements Request {}
 
-    public record Download(String id, String path, String local, @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long bytesMax)
+    public record Download(
+            String id, String path, String local, @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long bytesMax)
             implements Request {}
 
     /** Fetches the small image. */

@@ -1,8 +1,8 @@
 package io.omerta.node.swarm;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.omerta.node.api.Binding;
 import io.omerta.node.api.VmRequests.Rent;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 
 /** The shell code that runs one command like a task: it survives its connection, and its output stays in files on the VM. */

@@ -1,6 +1,5 @@
 package io.omerta.node.swarm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

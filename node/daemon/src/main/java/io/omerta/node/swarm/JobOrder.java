@@ -1,13 +1,9 @@
 package io.omerta.node.swarm;
 
-import io.omerta.node.api.VmRequests.Rent;
-import io.omerta.node.api.JobRequests.Filter;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.JobRequests.Filter;
 import io.omerta.node.api.TaskPlan;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.job.JobSettings;
 import io.omerta.protocol.job.JobSettings.Option;
@@ -55,7 +51,6 @@ public record JobOrder(
     public static final String ARGUMENT_WARNING =
             "warning: each argument is appended to the last line of the script, even inside a comment; write \"$OMERTA_ARG\" where it belongs";
 
-    
     static final int MACHINES_MAX = 200;
     private static final int TRIES_MAX = 100;
 
@@ -163,7 +158,6 @@ public record JobOrder(
         return (away + " " + machine.withoutUserData().withAllow(List.of())).intern();
     }
 
-
     private JobOrder with(long micros, Rent vm, TaskPlan tasks, Submission origin) {
         return new JobOrder(
                 id,
@@ -257,9 +251,9 @@ public record JobOrder(
     /** The size of its file. */
     long bytes() throws IOException {
         return StoredJob.bytes(this).length;
-}
+    }
 
-static JobOrder read(Path file) throws IOException {
-return StoredJob.read(file);
-}
+    static JobOrder read(Path file) throws IOException {
+        return StoredJob.read(file);
+    }
 }

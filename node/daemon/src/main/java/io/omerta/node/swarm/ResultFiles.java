@@ -67,8 +67,13 @@ public final class ResultFiles {
     public static void copyTask(JobFolder job, int task, Path to) throws IOException {
         Path log = job.results().resolve(task + ".out");
         File copied = to.resolve(task + ".out").toFile();
-        if (Files.exists(log) && copied.exists() && copied.lastModified() != log.toFile().lastModified()) {
-            setAside(job.outputs(task), to.resolve("" + task), to.resolve("earlier").resolve("" + task));
+        if (Files.exists(log)
+                && copied.exists()
+                && copied.lastModified() != log.toFile().lastModified()) {
+            setAside(
+                    job.outputs(task),
+                    to.resolve("" + task),
+                    to.resolve("earlier").resolve("" + task));
         }
         for (String suffix : List.of("", ".err", ".out")) {
             copy(job.results().resolve(task + suffix), to.resolve(task + suffix));

@@ -97,8 +97,9 @@ class PeerlessJobsIT {
 
             assertEquals(List.of("no peer is connected"), node.troubles());
             assertTrue(ask("job_list", "").at("/jobs/0").has("waiting_since"));
-            assertTrue(refusal("job_submit", JOB.replace("'cpus'", "'network': 'lab', 'cpus'")).startsWith("\"machine.network\""));
-String single = refusal("job_submit", JOB.replace("'queue': true", "'queue': true, 'verify': 0.1"));
+            assertTrue(refusal("job_submit", JOB.replace("'cpus'", "'network': 'lab', 'cpus'"))
+                    .startsWith("\"machine.network\""));
+            String single = refusal("job_submit", JOB.replace("'queue': true", "'queue': true, 'verify': 0.1"));
             assertTrue(single.contains("--from names only one"), single);
             String huge = refusal(
                     "job_submit",

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.JobRequests.Filter;
 import io.omerta.node.api.TaskPlan;
 import io.omerta.protocol.job.JobQueue;
 import io.omerta.protocol.job.ProviderRecord;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +43,8 @@ class JobTest {
     }
 
     private void start(int count, String command, int machines, long microsMax, boolean away) throws IOException {
-        JobOrder order = new JobOrder(
-                "abc", count, command, "'task {i}'", machines, 3, microsMax, away, TestOrders.VM, 0);
+        JobOrder order =
+                new JobOrder("abc", count, command, "'task {i}'", machines, 3, microsMax, away, TestOrders.VM, 0);
         job = Job.start(order, Files.createDirectories(folder.resolve("job")), fleet, TICK_MILLIS);
     }
 

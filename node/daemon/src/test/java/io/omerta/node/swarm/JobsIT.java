@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.JobRequests.Filter;
 import io.omerta.node.api.TaskPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -312,7 +311,9 @@ class JobsIT {
         jobs.close();
         start();
 
-        assertEquals("the rest of the spending limit pays for no VM", jobs.all().get(0).stoppedBecause());
+        assertEquals(
+                "the rest of the spending limit pays for no VM",
+                jobs.all().get(0).stoppedBecause());
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.omerta.node.swarm.ChecksumWork.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +31,7 @@ class PoolIT {
         fleet.add(2, 3);
         jobs = Jobs.open(folder.resolve("jobs"), order -> fleet, System.err::println);
         pool = jobs.beginPool(new JobOrder(
-                "abc",
-                Pool.STARTS_MAX,
-                command,
-                "",
-                1,
-                1,
-                micros,
-                false,
-                TestOrders.VM,
-                System.currentTimeMillis()));
+                "abc", Pool.STARTS_MAX, command, "", 1, 1, micros, false, TestOrders.VM, System.currentTimeMillis()));
         pool.scale(size, Set.of());
     }
 

@@ -25,7 +25,8 @@ class StoredJobTest {
     private Path folder;
 
     private JobOrder read(Object json) throws IOException {
-        return JobOrder.read(Files.writeString(folder.resolve("job.json"), json.toString().replace('\'', '"')));
+        return JobOrder.read(
+                Files.writeString(folder.resolve("job.json"), json.toString().replace('\'', '"')));
     }
 
     @Test
@@ -33,7 +34,9 @@ class StoredJobTest {
         JobOrder order = read(FIRST_RELEASE);
 
         assertEquals(List.of(TaskPlan.NONE, Submission.NONE), List.of(order.plan(), order.submission()));
-        assertEquals(List.of(9_000_000L, Long.MAX_VALUE), List.of(order.microsMax(), order.machine().microsPerHourMax()));
+        assertEquals(
+                List.of(9_000_000L, Long.MAX_VALUE),
+                List.of(order.microsMax(), order.machine().microsPerHourMax()));
     }
 
     @Test
@@ -63,7 +66,8 @@ class StoredJobTest {
     void aFieldThatTheNodeItselfWritesIsNeverGuessed() {
         for (Mistakes.Mistake mistake : Mistakes.of(StoredJob.class)) {
             if (!mistake.field().matches("(machine|filter)([.].*)?")) {
-                String why = assertThrows(IOException.class, () -> read(mistake.request())).getMessage();
+                String why = assertThrows(IOException.class, () -> read(mistake.request()))
+                        .getMessage();
                 assertTrue(why.contains("\"" + mistake.field() + "\""), why);
             }
         }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.omerta.protocol.job.JobAction;
 import io.omerta.protocol.job.TaskResult;
 import io.omerta.protocol.job.TaskState;

@@ -2,7 +2,6 @@ package io.omerta.node.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.util.List;
 
@@ -16,8 +15,8 @@ public final class TaskScriptTrial {
     private TaskScriptTrial() {}
 
     public static void assertTasksRun(Shell shell) throws IOException, InterruptedException {
-        TaskScript script = new TaskScript(new JobOrder(
-                "abc", 9, ": " + "x".repeat(50_000) + "; echo", "{i}", 1, 1, 1, true, TestOrders.VM, 0));
+        TaskScript script = new TaskScript(
+                new JobOrder("abc", 9, ": " + "x".repeat(50_000) + "; echo", "{i}", 1, 1, 1, true, TestOrders.VM, 0));
         assertEquals("omerta 0 2 0\n0\n", shell.run(script.result(new Attempt(0, 1))), "without a queue");
         assertEquals(
                 "omerta 0 2 0\n4\n3\n",
@@ -35,8 +34,7 @@ public final class TaskScriptTrial {
 
     /** The script that fetches a job's inputs into /tmp/.omerta-up/work/in. */
     public static String download(String url) {
-        return new FolderScript(new JobOrder("up", 1, "true", "", 1, 1, 1, true, TestOrders.VM, 0))
-                .download("in", url);
+        return new FolderScript(new JobOrder("up", 1, "true", "", 1, 1, 1, true, TestOrders.VM, 0)).download("in", url);
     }
 
     static TaskScript of(String id, String command) {

@@ -6,7 +6,6 @@ import io.omerta.node.api.JobRequests.Sources;
 import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.Wish;
 
-
 /** Parts of a {@link JobOrder}, from one JSON object that has the fields of several. */
 final class TestOrders {
     static final Rent VM = Wish.of("small").request();
@@ -18,6 +17,10 @@ final class TestOrders {
     }
 
     static Submission submission(JsonNode json) {
-        return new Submission(0, json.path("out").asText(), part(json.path("sources"), Sources.class), json.path("result_folders").valueStream().map(JsonNode::asText).toList());
+        return new Submission(
+                0,
+                json.path("out").asText(),
+                part(json.path("sources"), Sources.class),
+                json.path("result_folders").valueStream().map(JsonNode::asText).toList());
     }
 }

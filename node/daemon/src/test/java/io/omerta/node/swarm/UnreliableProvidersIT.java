@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.JobRequests.Filter;
 import io.omerta.node.api.TaskPlan;
 import io.omerta.node.file.DurableFile;
 import java.io.IOException;

@@ -1,15 +1,14 @@
 package io.omerta.node.rent.api;
 
-import io.omerta.node.api.Binding;
-import java.util.Map;
-import io.omerta.node.api.JobRequests.SubmitJob;
-import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.JobRequests.Sources;
+import io.omerta.node.api.JobRequests.SubmitJob;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Submission;
+import java.util.Map;
 
 /** Applies the fields of a retry to the order of its job. */
 final class JobChanges {
@@ -39,8 +38,8 @@ final class JobChanges {
         merge(request, request.objectNode().setAll(changes));
         SubmitJob changed = Binding.read(request, SubmitJob.class);
         if (changed.count() != order.count()) {
-            throw new RentException("the job " + order.id() + " has " + order.count() + " tasks, not "
-                    + changed.count() + "; for other tasks, start a new job");
+            throw new RentException("the job " + order.id() + " has " + order.count() + " tasks, not " + changed.count()
+                    + "; for other tasks, start a new job");
         }
         return changed;
     }

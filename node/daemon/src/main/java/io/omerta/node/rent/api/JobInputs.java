@@ -31,10 +31,12 @@ record JobInputs(Path nodeFolder) {
             return start.of(request);
         }
         Path base = LocalApi.local(files.local());
-        List<String> excludes = Objects.requireNonNullElse(files.exclude(), request.filter().exclude());
+        List<String> excludes =
+                Objects.requireNonNullElse(files.exclude(), request.filter().exclude());
         Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
         try {
-            LeftOut leftOut = InputArchive.write(archive, base, files.paths(), excludes, List.of(nodeFolder)).leftOut();
+            LeftOut leftOut = InputArchive.write(archive, base, files.paths(), excludes, List.of(nodeFolder))
+                    .leftOut();
             if (!leftOut.isEmpty()) {
                 client.line(leftOut.text()); // a held job is answered before this method goes on
             }

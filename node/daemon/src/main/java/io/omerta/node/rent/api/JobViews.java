@@ -1,9 +1,9 @@
 package io.omerta.node.rent.api;
 
-import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
 import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Job;
@@ -110,7 +110,7 @@ final class JobViews {
         }
         answer.set("filter", Binding.write(order.filter()));
         order.submission().resultFolders().forEach(answer.putArray("result_folders")::add);
-answer.set("sources", Binding.write(order.submission().sources()));
+        answer.set("sources", Binding.write(order.submission().sources()));
         answer.putPOJO("ends", lazily(view.ends(), end -> members.identify(end.toJson(order), "provider")));
         ArrayNode providers = answer.putArray("providers");
         job.providers()

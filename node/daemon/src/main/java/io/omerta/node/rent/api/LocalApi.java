@@ -9,7 +9,6 @@ import io.omerta.node.api.Client;
 import io.omerta.node.api.Commands;
 import io.omerta.node.api.JobRequests;
 import io.omerta.node.api.JobRequests.SubmitJob;
-import io.omerta.node.api.Request;
 import io.omerta.node.api.Routes;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.RentException;
@@ -19,25 +18,19 @@ import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.Jobs;
-import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.Pool;
-import io.omerta.node.swarm.Submission;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
 final class LocalApi {
@@ -102,8 +95,6 @@ final class LocalApi {
             throw new RentException(obstacle);
         }
     }
-
-    
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {
         GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
@@ -191,10 +182,10 @@ final class LocalApi {
             throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
         }
 
-        ObjectNode job = Binding.write(request).put("count", Pool.STARTS_MAX)
+        ObjectNode job = Binding.write(request)
+                .put("count", Pool.STARTS_MAX)
                 .put("machines", 1)
-                .put("tries", 1)
-                ;
+                .put("tries", 1);
         Pool pool = jobs.beginPool(swarms.order(Binding.read(job, SubmitJob.class), ""));
         pools.put(pool.id(), pool);
         try (pool) {

@@ -1,16 +1,12 @@
 package io.omerta.node.rent.api;
 
-import java.util.stream.Stream;
-import io.omerta.node.api.JobRequests.SubmitJob;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Client;
-import io.omerta.node.api.JobPolicy;
 import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.JobRequests.SubmitJob;
 import io.omerta.node.api.Routes;
-import io.omerta.node.api.TaskPlan;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
@@ -32,6 +28,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about jobs of many tasks. */
@@ -54,7 +51,9 @@ final class SwarmCommands {
 
     Routes routes(JobInputs inputs) {
         return new Routes()
-                .lasting(SubmitJob.class, (request, client) -> inputs.packing(request, client, packed -> submit(packed, client)))
+                .lasting(
+                        SubmitJob.class,
+                        (request, client) -> inputs.packing(request, client, packed -> submit(packed, client)))
                 .lasting(JobRequests.RetryJob.class, (request, client) -> {
                     KeptJob job = find(request.id());
                     SubmitJob changed = JobChanges.apply(job.order(), request.changes());
@@ -107,7 +106,8 @@ final class SwarmCommands {
      */
     JobOrder order(SubmitJob request, String hint) throws IOException {
         if (!request.machine().network().isEmpty()) {
-            throw new RentException("\"machine.network\": the VMs of a job or pool have a network of their own; leave it out");
+            throw new RentException(
+                    "\"machine.network\": the VMs of a job or pool have a network of their own; leave it out");
         }
         JobOrder order = read(
                 request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
@@ -120,10 +120,8 @@ final class SwarmCommands {
         Wish wish = wishes.readForAnyProvider(order.machine());
         EgressRules.of(wish.allow());
         tenant.image(wish);
-        long providers = order.machine()
-                .from().stream().map(Members::shortId)
-                .distinct()
-                .count();
+        long providers =
+                order.machine().from().stream().map(Members::shortId).distinct().count();
         if (providers == 1 && order.policy().verify() > 0) {
             throw new RentException(
                     "--verify needs two providers, and --from names only one; name another, or leave --verify out");
@@ -155,7 +153,9 @@ final class SwarmCommands {
     private JobOrder read(SubmitJob request, String id, long sinceMillis) {
         boolean queues = request.policy().queue();
         List<String> from = request.machine().from().stream() // ids that are understood while nobody can be reached
-                .map(provider -> queues ? wishes.idEvenIfOffline(provider) : wishes.provider(provider).toHex())
+                .map(provider -> queues
+                        ? wishes.idEvenIfOffline(provider)
+                        : wishes.provider(provider).toHex())
                 .toList();
         // The command of any other job is there to write its results.
         boolean outlivesCommand = queues || request.away();
@@ -197,7 +197,8 @@ final class SwarmCommands {
         return inputs;
     }
 
-    private @Nullable JsonNode retry(KeptJob job, JobRequests.RetryJob request, SubmitJob changed, Client client) throws IOException {
+    private @Nullable JsonNode retry(KeptJob job, JobRequests.RetryJob request, SubmitJob changed, Client client)
+            throws IOException {
         JobOrder order = read(changed, job.id(), job.brief().sinceMillis());
         if (request.changes().containsKey("machine") || request.changes().containsKey("policy")) {
             requireOffer(order, QUEUE_HINT);

@@ -1,6 +1,5 @@
 package io.omerta.node.rent.consumer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;

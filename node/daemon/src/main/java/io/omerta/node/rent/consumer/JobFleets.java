@@ -1,6 +1,5 @@
 package io.omerta.node.rent.consumer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Fleets;
@@ -47,8 +46,7 @@ public final class JobFleets implements Fleets {
         if (!members.ownExclusion().isEmpty()) {
             return members.ownExclusion();
         }
-        List<String> named =
-                order.machine().from();
+        List<String> named = order.machine().from();
         if (named.isEmpty() && offers.isEmpty()) {
             return (tenant.connected().isEmpty() ? "no peer is connected" : "no connected peer offers VMs now")
                     + "; the job waits until a provider comes online or resumes";

@@ -1,7 +1,5 @@
 package io.omerta.node.rent.consumer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.api.Binding;
 import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
@@ -63,8 +61,6 @@ public final class WishReader {
     public Wish readForAnyProvider(Rent request) {
         return read(request.withFrom(List.of()));
     }
-
-    
 
     /** The short id of a provider that is given by it or by name; otherwise the key. */
     public String idEvenIfOffline(String nameOrId) {

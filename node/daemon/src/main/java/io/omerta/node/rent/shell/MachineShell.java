@@ -76,9 +76,7 @@ public final class MachineShell implements Closeable {
 
     /** @param cuts is given what ends the login early */
     public static MachineShell open(Path socket, String id, Consumer<Runnable> cuts) throws IOException {
-        String key = DeskClient.ask(socket, new VmRequests.Find(id))
-                .path("key")
-                .asText();
+        String key = DeskClient.ask(socket, new VmRequests.Find(id)).path("key").asText();
         Way way = new Way(socket, id);
         cuts.accept(way::close);
         // JSch's own timeout needs a java.net.Socket.

@@ -56,7 +56,8 @@ final class Liveness {
             return wait.until();
         } catch (IOException e) {
             throw isFrozen
-                    ? new NoAnswerException(NoAnswerException.OVERDUE, 
+                    ? new NoAnswerException(
+                            NoAnswerException.OVERDUE,
                             "the node has answered nothing for " + patience.toSeconds()
                                     + " s, and may still carry out this command; its process is suspended, or its computer overloaded")
                     : e;
