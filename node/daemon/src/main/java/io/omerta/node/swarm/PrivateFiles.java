@@ -64,6 +64,9 @@ public final class PrivateFiles {
     private void askGit(Path folder) throws IOException {
         Path repository = folder.toRealPath();
         while (repository != null && !isRepository(repository)) {
+            if (repository.endsWith(".git")) {
+                return; // Git ignores nothing in its own folder, and refuses to be asked there
+            }
             repository = repository.getParent();
         }
         if (repository == null) {
@@ -74,8 +77,7 @@ public final class PrivateFiles {
             return; // so it was named, and is wanted
         }
         Answer answer = git(folder, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory");
-        if (!answer.isSuccess()
-                && (Files.exists(repository.resolve(".gitignore")) || Files.exists(folder.resolve(".gitignore")))) {
+        if (!answer.isSuccess()) {
             throw new IllegalArgumentException(
                     "git cannot tell which files in " + folder
                             + " are ignored, and those are not sent; make \"git status\" work there, or name the files to send");

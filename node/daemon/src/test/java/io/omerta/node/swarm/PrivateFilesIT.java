@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,9 +98,21 @@ class PrivateFilesIT {
     }
 
     @Test
-    void nothingIsSentIfGitCannotTellWhatItIgnores() throws Exception {
+    void theFolderOfARealRepositoryGoesIfItIsNamed() throws Exception {
         repository(".", "key");
-        write("key", ".git/index");
+        write("key", "work", ".git/hooks/check");
+
+        assertTrue(sent(".", ".git").containsAll(List.of(".git/HEAD", ".git/hooks/check", "work")));
+        assertEquals(List.of(".gitignore", "key"), leftOut);
+        assertTrue(sent(".git/hooks").contains(".git/hooks/check"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".gitignore", "deep/.gitignore", ".git/info/exclude"})
+    void nothingIsSentIfGitCannotTellWhatItIgnores(String rules) throws Exception {
+        repository(".", "key");
+        write("deep/key", ".git/index", ".git/info/exclude");
+        Files.move(folder.resolve(".gitignore"), folder.resolve(rules), StandardCopyOption.REPLACE_EXISTING);
 
         String refusal =
                 assertThrows(IllegalArgumentException.class, () -> sent(".")).getMessage();
