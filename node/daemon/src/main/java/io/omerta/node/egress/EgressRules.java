@@ -72,10 +72,6 @@ public final class EgressRules {
             closed = true;
             return;
         }
-        if (text.matches(LOCAL + "[1-9][0-9]{0,4}")) {
-            localPorts.add(Integer.parseInt(text.substring(LOCAL.length())));
-            return;
-        }
         int colon = text.lastIndexOf(':');
         String port = colon < 0 ? "" : text.substring(colon + 1);
         String where = (colon < 0 ? text : text.substring(0, colon)).toLowerCase(Locale.ROOT);
@@ -88,7 +84,9 @@ public final class EgressRules {
                     + " (local:8080), or none");
         }
         int number = colon < 0 ? ANY_PORT : Integer.parseInt(port);
-        if (isName) {
+        if (text.equals(LOCAL + port)) {
+            localPorts.add(number);
+        } else if (isName) {
             closed = true;
             names.add(new Named(where, number));
         } else {

@@ -5,6 +5,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,11 +39,17 @@ record Network(int address, int length) {
     }
 
     static boolean isOne(String text) {
-        return TEXT.matcher(text).matches();
+        return read(text).isPresent();
     }
 
     /** @throws IllegalArgumentException if it is no address or network */
     static Network parse(String text) {
+        return read(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "an address is written 192.168.1.20, and a network 192.168.1.0/24"));
+    }
+
+    private static Optional<Network> read(String text) {
         Matcher matcher = TEXT.matcher(text);
         int length =
                 !matcher.matches() ? -1 : matcher.group(5) == null ? Integer.SIZE : Integer.parseInt(matcher.group(5));
@@ -52,10 +59,7 @@ record Network(int address, int length) {
             length = octet > 255 ? -1 : length;
             address = address << 8 | octet;
         }
-        if (length < 0 || length > Integer.SIZE) {
-            throw new IllegalArgumentException("an address is written 192.168.1.20, and a network 192.168.1.0/24");
-        }
-        return new Network(address, length);
+        return length < 0 || length > Integer.SIZE ? Optional.empty() : Optional.of(new Network(address, length));
     }
 
     boolean contains(int other) {

@@ -99,13 +99,14 @@ class EgressRulesTest {
                 "a b",
                 "-x.org",
                 "local:0",
+                "local:70000",
                 "x:",
                 "::1"
             })
     void whatIsNoPlaceIsRefusedWithWhatIsAllowed(String text) {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> rules(text)).getMessage();
-        assertTrue(message.contains("192.168.1.0/24"), message);
+        assertTrue(message.startsWith('"' + text + '"') && message.contains("192.168.1.0/24"), message);
     }
 
     @Test
