@@ -201,9 +201,6 @@ final class NodeAskCommand implements Callable<Integer> {
         try {
             return DeskClient.ask(folder.machineSocket(), request);
         } catch (RentException e) {
-            if (String.valueOf(e.getMessage()).startsWith("this node knows no command")) {
-                return ofOlderNode(folder, request);
-            }
             throw new InvalidInputException(String.valueOf(e.getMessage()));
         } catch (NoAnswerException e) {
             throw new InvalidInputException(folder.root() + ": " + e.getMessage(), e);
@@ -219,22 +216,6 @@ final class NodeAskCommand implements Callable<Integer> {
                     folder.root() + ": no node runs here; start it with \"omerta node start --data " + folder.root()
                             + "\"",
                     e);
-        }
-    }
-
-    /** A node that has run since before an upgrade from release 0.5 can still be stopped, at a socket that only it has. */
-    private static JsonNode ofOlderNode(NodeFolder folder, Request request) {
-        String older = folder.root()
-                + ": the node runs an older release; restart it with \"omerta node stop\" and \"omerta node start\"";
-        if (!(request instanceof NodeRequests.Stop)) {
-            throw new InvalidInputException(older);
-        }
-        try {
-            JsonNode unused = DeskClient.ask(folder.machineSocket().resolveSibling("socket"), request);
-            return JSON.createObjectNode().put("stopped", true);
-        } catch (IOException e) {
-            throw new InvalidInputException(
-                    folder.root() + ": the node runs an older release, and does not answer; end its process", e);
         }
     }
 

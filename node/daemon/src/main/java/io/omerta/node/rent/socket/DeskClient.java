@@ -23,17 +23,20 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One request to a running node. */
 public final class DeskClient implements Closeable {
     private static final JsonMapper JSON = new JsonMapper();
 
+    private final Path socket;
     private final SocketChannel channel;
     private final Liveness liveness;
     private final ByteBuffer read = ByteBuffer.allocate(8 << 10).flip();
 
-    private DeskClient(SocketChannel channel, Liveness liveness) {
+    private DeskClient(Path socket, SocketChannel channel, Liveness liveness) {
+        this.socket = socket;
         this.channel = channel;
         this.liveness = liveness;
     }
@@ -48,7 +51,7 @@ public final class DeskClient implements Closeable {
         Liveness liveness = new Liveness(socket, channel, patience);
         try (ShortPath path = new ShortPath(socket)) {
             boolean unused = liveness.watching(() -> channel.connect(UnixDomainSocketAddress.of(path.get())));
-            return new DeskClient(channel, liveness);
+            return new DeskClient(socket, channel, liveness);
         } catch (IOException e) {
             channel.close();
             throw e instanceof SocketException
@@ -73,10 +76,15 @@ public final class DeskClient implements Closeable {
      * @throws NoAnswerException if the node is starting, stopping, busy or frozen
      */
     public JsonNode ask(Request request, Consumer<String> say) throws IOException {
+        OlderNode.beside(socket).ifPresent(older -> older.requireKnown(request));
         return ask(Commands.write(request), say);
     }
 
     public JsonNode ask(JsonNode command, Consumer<String> say) throws IOException {
+        return lastLine(command, say).path("done");
+    }
+
+    private JsonNode lastLine(JsonNode command, Consumer<String> say) throws IOException {
         return liveness.watching(() -> {
             try {
                 new Client(channel).write(command);
@@ -104,7 +112,7 @@ public final class DeskClient implements Closeable {
                         ? new VmLostException(why)
                         : new RentException(why);
             } else {
-                return answer.path("done");
+                return answer;
             }
         }
     }
@@ -145,7 +153,10 @@ public final class DeskClient implements Closeable {
 
     /** Asks one thing that takes no time. */
     public static JsonNode ask(Path socket, Request request) throws IOException {
-        return ask(socket, Commands.write(request));
+        Optional<Path> control = OlderNode.beside(socket).filter(older -> older.controls(request)).map(OlderNode::controlSocket);
+        try (DeskClient client = open(control.orElse(socket))) {
+            return control.isPresent() ? client.lastLine(Commands.write(request), line -> {}) : client.ask(request, line -> {});
+        }
     }
 
     public static JsonNode ask(Path socket, JsonNode command) throws IOException {
