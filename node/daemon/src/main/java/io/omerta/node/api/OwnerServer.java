@@ -111,7 +111,7 @@ public final class OwnerServer implements Closeable {
 
     /** Refuses these requests from now on. */
     public synchronized void withdraw(Routes ending) {
-        Route refusal = new Route(true, (request, client) -> {
+        Route refusal = new Route(Routes.Kind.PROMPT, (request, client) -> {
             throw new NoAnswerException(STOPPING);
         });
         ending.all().keySet().forEach(type -> routes.put(type, refusal));
@@ -148,10 +148,10 @@ public final class OwnerServer implements Closeable {
         try (line) {
             Request request = line.bind();
             Route route = route(request);
-            if (route.isPrompt()) {
-                answerPromptly(request, route, client);
-            } else {
-                isKept = answerAtLength(request, route, client);
+            switch (route.kind()) {
+                case PROMPT -> answerPromptly(request, route, client);
+                case LASTING -> isKept = answerInAPlace(request, route, client);
+                case URGENT -> isKept = answerAtLength(request, route, client);
             }
         } catch (InterruptedException closing) {
             client.fail(NoAnswerException.OVERDUE, STOPPING);
@@ -204,20 +204,24 @@ public final class OwnerServer implements Closeable {
         }
     }
 
-    /** Returns whether the handler has kept the connection. */
-    private boolean answerAtLength(Request request, Route route, Client client) throws Exception {
+    private boolean answerInAPlace(Request request, Route route, Client client) throws Exception {
         if (!lastingPlaces.tryAcquire()) {
             throw new NoAnswerException(busy(LASTING_MAX));
         }
         try {
-            JsonNode answer = route.handler().answer(request, client);
-            if (answer != null) {
-                client.done(answer);
-            }
-            return answer == null;
+            return answerAtLength(request, route, client);
         } finally {
             lastingPlaces.release();
         }
+    }
+
+    /** Returns whether the handler has kept the connection. */
+    private static boolean answerAtLength(Request request, Route route, Client client) throws Exception {
+        JsonNode answer = route.handler().answer(request, client);
+        if (answer != null) {
+            client.done(answer);
+        }
+        return answer == null;
     }
 
     /** Interrupts all requests. */

@@ -27,21 +27,32 @@ public final class Routes {
         void require();
     }
 
-    record Route(boolean isPrompt, Lasting<Request> handler) {}
+    enum Kind {
+        PROMPT,
+        LASTING,
+        URGENT
+    }
+
+    record Route(Kind kind, Lasting<Request> handler) {}
 
     private final Map<Class<?>, Route> routes = new HashMap<>();
 
     public <R extends Request> Routes prompt(Class<R> type, Prompt<? super R> handler) {
-        return add(type, new Route(true, (request, client) -> handler.answer(type.cast(request))));
+        return add(type, new Route(Kind.PROMPT, (request, client) -> handler.answer(type.cast(request))));
     }
 
     public <R extends Request> Routes lasting(Class<R> type, Lasting<? super R> handler) {
-        return add(type, new Route(false, (request, client) -> handler.answer(type.cast(request), client)));
+        return add(type, new Route(Kind.LASTING, (request, client) -> handler.answer(type.cast(request), client)));
+    }
+
+    /** As {@link #lasting}, but taken however many of those there are: they need this one, or it ends them. */
+    public <R extends Request> Routes urgent(Class<R> type, Lasting<? super R> handler) {
+        return add(type, new Route(Kind.URGENT, (request, client) -> handler.answer(type.cast(request), client)));
     }
 
     /** Adds other routes, each behind a guard. */
     public Routes and(Routes others, Guard guard) {
-        others.routes.forEach((type, route) -> add(type, new Route(route.isPrompt(), (request, client) -> {
+        others.routes.forEach((type, route) -> add(type, new Route(route.kind(), (request, client) -> {
             guard.require();
             return route.handler().answer(request, client);
         })));

@@ -97,7 +97,7 @@ final class NodeAdmin {
     }
 
     Routes routes() {
-        Routes routes = new Routes().lasting(NodeRequests.Stop.class, (request, client) -> stop(client));
+        Routes routes = new Routes().urgent(NodeRequests.Stop.class, (request, client) -> stop(client));
         answers.keySet().forEach(type -> routes.prompt(type, this::answer));
         return routes;
     }
