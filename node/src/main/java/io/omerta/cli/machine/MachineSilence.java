@@ -27,11 +27,11 @@ final class MachineSilence {
                 ? Optional.of("the VM " + id + " has not answered for "
                         + machine.path("silent_seconds").asLong()
                         + " s" + (obstacle.isEmpty() ? "" : ": " + obstacle)
-                        + "; it is waited for "
+                        + "; it stays rented "
                         + (machine.path("credits_per_hour").asText().equals("0")
                                 ? "until its lease ends"
-                                : "up to ten minutes plus the time that it has run")
-                        + ", or released by: omerta machine release "
+                                : "for up to ten minutes plus the time that it has run")
+                        + ", unless it is released by: omerta machine release "
                         + id)
                 : Optional.empty();
     }

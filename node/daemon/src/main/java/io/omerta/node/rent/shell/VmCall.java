@@ -2,6 +2,7 @@ package io.omerta.node.rent.shell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.omerta.node.api.NoAnswerException;
 import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.socket.DeskClient;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Watches over one command or transfer, and cuts its connections when the node says that the VM is lost, or when the VM overruns the
+ * Watches over one command or transfer, and cuts its connections when the node is frozen or says that the VM is lost, or when the VM overruns the
  * call's time limit. Without that, a connection to a silent VM just stands still. For use by several threads.
  */
 public final class VmCall implements AutoCloseable {
@@ -105,6 +106,11 @@ public final class VmCall implements AutoCloseable {
                             || id.startsWith(vm.path("id").asText()))
                     .findFirst()
                     .orElse(MissingNode.getInstance());
+        } catch (NoAnswerException e) {
+            if (e.mayTakeEffect()) {
+                lose("the VM " + id + " cannot be reached: " + e.getMessage());
+            }
+            return MissingNode.getInstance();
         } catch (Exception nodeIsGone) {
             return MissingNode.getInstance(); // which ends the call's connections too
         }

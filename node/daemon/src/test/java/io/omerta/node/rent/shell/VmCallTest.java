@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.api.NoAnswerException;
 import io.omerta.node.rent.VmLostException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -83,6 +84,26 @@ class VmCallTest {
 
         answers.addAll(List.of("'answered_millis_ago': 3000", "'lost': 'it is over'"));
         assertThrows(VmLostException.class, call(0)::explainBreak);
+    }
+
+    @Test
+    void aFrozenNodeCutsACallAndABusyOneDoesNot() {
+        VmCall call = new VmCall(
+                () -> {
+                    throw new NoAnswerException(answers.remove(), "the node is frozen");
+                },
+                () -> 0,
+                "ab",
+                0,
+                events::add);
+        look(call, 0, NoAnswerException.UNAVAILABLE);
+        call.requireUncut();
+
+        look(call, 0, NoAnswerException.OVERDUE);
+
+        assertEquals(
+                "the VM ab cannot be reached: the node is frozen",
+                assertThrows(VmLostException.class, call::requireUncut).getMessage());
     }
 
     @Test
