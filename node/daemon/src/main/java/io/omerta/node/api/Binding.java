@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Binds JSON to records. A component is a field with its name in snake case, and is required unless it has a {@link Default} or is
- * nullable. No value is converted, and null is no value.
+ * nullable. No value is converted, null is no value, and no integer is negative.
  *
  * <p>The fields are checked before Jackson sees them. It reports an unknown field only after it has built the record, so a misspelt
  * one would be blamed on the field that it leaves missing.
@@ -85,6 +85,12 @@ public final class Binding {
                     named(path) + " must be " + shape.words() + ", not " + Shape.words(given));
         }
         JsonNode value = shape.fits(given) ? given : shape.nearest(given);
+        if (value.isIntegralNumber() && value.bigIntegerValue().signum() < 0) {
+            if (mode != Mode.SALVAGE) {
+                throw new InvalidRequestException(named(path) + " must be 0 or more, not " + value);
+            }
+            return shape.nearest(MissingNode.getInstance());
+        }
         return switch (shape) {
             case LIST -> {
                 ArrayNode items = JSON.createArrayNode();

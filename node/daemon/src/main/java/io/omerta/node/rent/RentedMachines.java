@@ -248,7 +248,8 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     /**
-     * Adds time to a running VM and renews it now. After a {@link RentException} the rental is as it was.
+     * Adds time to a running VM and renews it now. After a {@link RentException} the rental is as it was, except that a renewal goes on
+     * if the VM is lost meanwhile.
      *
      * @param microsPerHourMax the most that an hour may cost from now on; 0 accepts no rise
      * @param say takes a line for each step

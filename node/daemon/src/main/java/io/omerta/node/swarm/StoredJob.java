@@ -63,7 +63,10 @@ record StoredJob(
         if (!(json instanceof ObjectNode fields)) {
             throw new IOException(file + ": not a valid job: it holds no JSON object");
         }
-        // Up to release 0.5, these two were stored as a client had sent them.
+        // Up to release 0.5, these three were stored as a client had sent them.
+        if (json.path("micros_max").bigIntegerValue().signum() < 0) {
+            fields.put("micros_max", 0);
+        }
         fields.set("machine", Binding.salvaged(json.path("machine"), Rent.class));
         fields.set("filter", Binding.salvaged(json.path("filter"), Filter.class));
         try {

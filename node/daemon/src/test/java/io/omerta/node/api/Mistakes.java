@@ -24,6 +24,7 @@ public final class Mistakes {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonNode FLAG = NODES.booleanNode(true);
     private static final JsonNode INTEGER = NODES.numberNode(1);
+    private static final JsonNode NEGATIVE = NODES.numberNode(-1);
     private static final JsonNode FRACTION = NODES.numberNode(0.5);
     private static final JsonNode PAST_INT = NODES.numberNode(1L << 31);
     private static final JsonNode PAST_LONG = NODES.numberNode(BigInteger.ONE.shiftLeft(63));
@@ -35,7 +36,15 @@ public final class Mistakes {
     private static List<JsonNode> wrongValues(Type type) {
         List<JsonNode> values = new ArrayList<>(TEXTS);
         values.addAll(List.of(
-                NODES.nullNode(), FLAG, INTEGER, FRACTION, PAST_INT, PAST_LONG, NODES.arrayNode(), NODES.objectNode()));
+                NODES.nullNode(),
+                FLAG,
+                INTEGER,
+                NEGATIVE,
+                FRACTION,
+                PAST_INT,
+                PAST_LONG,
+                NODES.arrayNode(),
+                NODES.objectNode()));
         switch (kind(type)) {
             case "boolean" -> values.remove(FLAG);
             case "int", "integer" -> values.remove(INTEGER);

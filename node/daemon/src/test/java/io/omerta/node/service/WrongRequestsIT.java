@@ -14,11 +14,13 @@ import io.omerta.node.api.Mistakes;
 import io.omerta.node.api.NodeRequests;
 import io.omerta.node.api.RawRequest;
 import io.omerta.node.api.Request;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,48 @@ class WrongRequestsIT {
         return contents;
     }
 
+    private static ObjectNode queuedJob() {
+        ObjectNode job = DeskClient.command("job_submit")
+                .put("line", "true")
+                .put("count", 1)
+                .put("machines", 1)
+                .put("tries", 1);
+        job.set("machine", Binding.write(Wish.of("small").request()));
+        job.putObject("policy").put("queue", true);
+        return job;
+    }
+
+    @Test
+    void pastTheLimitOfLongRequestsVmsAreStillReachedAndTakenBackAndTheNodeStops() throws Exception {
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
+        Path socket = folder.machineSocket();
+        List<RawRequest> holders = new ArrayList<>();
+        try (RunningNode unused = TestNodes.start(folder)) {
+            String id = RawRequest.ask(socket, queuedJob()).at("/done/id").asText();
+            JsonNode answer;
+            do {
+                RawRequest holder = new RawRequest(socket);
+                holders.add(holder);
+                answer = holder.send(Commands.write(new JobRequests.HoldJob(id)) + "\n")
+                        .answer();
+            } while (answer.has("done"));
+            assertTrue(answer.path("error").asText().contains("busy with 256"), answer::toString);
+
+            JsonNode login = RawRequest.ask(socket, Commands.write(new VmRequests.ConnectPort("ab", 22, false, false)));
+            assertTrue(login.path("error").asText().startsWith("no VM has an id"), login::toString);
+            assertTrue(DeskClient.ask(socket, VmRequests.Reclaim.ALL)
+                    .path("paused")
+                    .asBoolean());
+            assertTrue(DeskClient.ask(socket, new NodeRequests.Stop())
+                    .path("stopped")
+                    .asBoolean());
+        } finally {
+            for (RawRequest holder : holders) {
+                holder.close();
+            }
+        }
+    }
+
     @Test
     void eachFieldMisspeltOrOfAWrongTypeIsRefusedByNameAndNothingIsStored() throws Exception {
         NodeFolder folder = TestNodes.made(temporary.resolve("node"));
@@ -83,15 +127,17 @@ class WrongRequestsIT {
             assertEquals(before, stored(folder));
             assertFalse(node.troubles().contains("it is stopping"));
 
-            ObjectNode job = DeskClient.command("job_submit")
-                    .put("line", "true")
-                    .put("count", 1)
-                    .put("machines", 1)
-                    .put("tries", 1);
-            job.set("machine", Binding.write(Wish.of("small").request()));
-            job.putObject("policy").put("queue", true);
-            assertTrue(RawRequest.ask(socket, job).has("done"));
+            ObjectNode job = queuedJob();
+            String id = RawRequest.ask(socket, job).required("done").path("id").asText();
             assertNotEquals(before, stored(folder), "a right request is seen to be stored");
+
+            DeskClient.ask(socket, new JobRequests.EndJob(id));
+            ObjectNode retry = DeskClient.command("job_retry").put("id", id);
+            for (ObjectNode request : List.of(job, retry)) {
+                request.withObject("/machine").put("network", "lab");
+                assertTrue(
+                        RawRequest.ask(socket, request).path("error").asText().startsWith("\"machine.network\""));
+            }
         }
     }
 

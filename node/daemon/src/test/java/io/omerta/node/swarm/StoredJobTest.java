@@ -43,9 +43,12 @@ class StoredJobTest {
     void whatAClientOfAnEarlierReleaseGotWrongOpensAndKeepsItsRestriction() throws IOException {
         JobOrder order = read(FIRST_RELEASE
                 .replace("'cpus': 1", "'cpus': '2', 'allow': 'none', 'network': null, 'colour': 1")
+                .replace("'seconds'", "'wait_seconds': -1, 'seconds'")
+                .replace("9000000", "-1")
                 .replace("'away'", "'filter': {'exclude': '*.key', 'exclude_ignored': true}, 'away'"));
 
         assertEquals(2, order.machine().cpus());
+        assertEquals(0, order.microsMax());
         assertEquals(List.of("none"), order.machine().allow());
         assertEquals(List.of("*.key"), order.filter().exclude());
     }
@@ -65,7 +68,8 @@ class StoredJobTest {
     @Test
     void aFieldThatTheNodeItselfWritesIsNeverGuessed() {
         for (Mistakes.Mistake mistake : Mistakes.of(StoredJob.class)) {
-            if (!mistake.field().matches("(machine|filter)([.].*)?")) {
+            if (!mistake.field().matches("(machine|filter)([.].*)?")
+                    && mistake.request().path("micros_max").asLong() != -1) {
                 String why = assertThrows(IOException.class, () -> read(mistake.request()))
                         .getMessage();
                 assertTrue(why.contains("\"" + mistake.field() + "\""), why);

@@ -98,7 +98,7 @@ final class DeskCommands {
                     return object();
                 })
                 .prompt(VmRequests.Find.class, request -> rented(tenancy(request.id()).rented))
-                .lasting(VmRequests.ConnectPort.class, (request, client) -> {
+                .urgent(VmRequests.ConnectPort.class, (request, client) -> {
                     connections.open(
                             tenancy(request.id()), port("machine_port", request.machinePort(), 1), request, client);
                     return null;
@@ -109,7 +109,7 @@ final class DeskCommands {
                     tenant.imageChoice().fetchSmall(wishes.provider(request.provider()), client::line);
                     return object();
                 })
-                .lasting(VmRequests.Reclaim.class, (request, client) -> new TakeBack(provider.get(), pause, members)
+                .urgent(VmRequests.Reclaim.class, (request, client) -> new TakeBack(provider.get(), pause, members)
                         .answer(request, client::line))
                 .prompt(VmRequests.RentedOut.class, request -> rentedOut())
                 .prompt(
@@ -172,10 +172,11 @@ final class DeskCommands {
     private ObjectNode extend(Rented rented, VmRequests.Extend request, Client client) throws IOException {
         long seconds = request.seconds();
         long microsPerHourMax = request.microsPerHourMax();
-        if (seconds < 0 || seconds > WishReader.SECONDS_MAX) {
+        if (seconds > WishReader.SECONDS_MAX) {
             throw new RentException(
                     "a VM is extended by up to 366 days at once; ask for less, and extend it again later");
         }
+        tenant.rentals().requireThere(rented);
         Rental rental = tenant.rentals().rental(rented);
         CompletableFuture<String> outcome = rental.extend(seconds, microsPerHourMax);
         for (long waited = 0;

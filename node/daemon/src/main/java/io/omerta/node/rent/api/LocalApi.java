@@ -106,8 +106,7 @@ final class LocalApi {
     private JsonNode download(VmRequests.Download request, Client client) throws Exception {
         GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
         Path local = local(request.local());
-        long bytes =
-                client.whileConnected(() -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
+        long bytes = client.whileConnected(() -> files.download(request.path(), local, request.bytesMax()));
         return object().put("bytes", bytes);
     }
 
@@ -178,9 +177,6 @@ final class LocalApi {
 
     /** Sends the status until that fails because the client has gone. */
     private JsonNode pool(JobRequests.StartPool request, Client client) throws IOException, InterruptedException {
-        if (request.microsMax() < 0) {
-            throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
-        }
 
         ObjectNode job = Binding.write(request)
                 .put("count", Pool.STARTS_MAX)

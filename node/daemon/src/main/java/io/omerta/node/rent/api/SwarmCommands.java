@@ -105,15 +105,20 @@ final class SwarmCommands {
      * @param hint follows the message that no offer suits
      */
     JobOrder order(SubmitJob request, String hint) throws IOException {
-        if (!request.machine().network().isEmpty()) {
-            throw new RentException(
-                    "\"machine.network\": the VMs of a job or pool have a network of their own; leave it out");
-        }
+        requireOwnNetwork(request, "");
         JobOrder order = read(
                 request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
         requireOffer(order, hint);
         requireAffordable(order, 0);
         return order;
+    }
+
+    /** @param stored what a job of release 0.5 may have been given, without effect */
+    private static void requireOwnNetwork(SubmitJob request, String stored) {
+        if (!request.machine().network().equals(stored)) {
+            throw new RentException(
+                    "\"machine.network\": the VMs of a job or pool have a network of their own; leave it out");
+        }
     }
 
     private void requireOffer(JobOrder order, String hint) throws IOException {
@@ -199,6 +204,7 @@ final class SwarmCommands {
 
     private @Nullable JsonNode retry(KeptJob job, JobRequests.RetryJob request, SubmitJob changed, Client client)
             throws IOException {
+        requireOwnNetwork(changed, job.brief().machine().network());
         JobOrder order = read(changed, job.id(), job.brief().sinceMillis());
         if (request.changes().containsKey("machine") || request.changes().containsKey("policy")) {
             requireOffer(order, QUEUE_HINT);

@@ -153,9 +153,13 @@ public final class DeskClient implements Closeable {
 
     /** Asks one thing that takes no time. */
     public static JsonNode ask(Path socket, Request request) throws IOException {
-        Optional<Path> control = OlderNode.beside(socket).filter(older -> older.controls(request)).map(OlderNode::controlSocket);
+        Optional<Path> control = OlderNode.beside(socket)
+                .filter(older -> older.controls(request))
+                .map(OlderNode::controlSocket);
         try (DeskClient client = open(control.orElse(socket))) {
-            return control.isPresent() ? client.lastLine(Commands.write(request), line -> {}) : client.ask(request, line -> {});
+            return control.isPresent()
+                    ? client.lastLine(Commands.write(request), line -> {})
+                    : client.ask(request, line -> {});
         }
     }
 

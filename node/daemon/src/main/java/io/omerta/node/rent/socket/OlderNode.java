@@ -56,8 +56,9 @@ record OlderNode(Path controlSocket) {
     /** @throws RentException unless the request may go to the usual socket */
     void requireKnown(Request request) {
         if (!ENDING_WORK.contains(request.getClass())) {
-            throw new RentException("this node knows no command of this release, since it runs an older one; restart it with"
-                    + " \"omerta node stop --drain\" and \"omerta node start\"");
+            throw new RentException(
+                    "this node knows no command of this release, since it runs an older one; restart it with"
+                            + " \"omerta node stop --drain\" and \"omerta node start\"");
         }
     }
 }

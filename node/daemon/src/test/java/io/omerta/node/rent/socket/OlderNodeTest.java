@@ -51,8 +51,14 @@ class OlderNodeTest {
     void itIsDrainedAndStoppedAlsoBeforeItsUsualSocketIsOpen() throws IOException {
         Path socket = folder.resolve("machines");
         try (OwnerServer unused = controlSocket()) {
-            assertTrue(DeskClient.ask(socket, new NodeRequests.Drain(true)).path("on").asBoolean());
-            assertEquals("stop", DeskClient.ask(socket, new NodeRequests.Stop()).path("command").asText());
+            assertTrue(DeskClient.ask(socket, new NodeRequests.Drain(true))
+                    .path("on")
+                    .asBoolean());
+            assertEquals(
+                    "stop",
+                    DeskClient.ask(socket, new NodeRequests.Stop())
+                            .path("command")
+                            .asText());
             assertThrows(RentException.class, () -> DeskClient.ask(socket, new NodeRequests.Drain(false)));
         }
     }
