@@ -43,6 +43,11 @@ def test_a_task_without_a_result_fails_the_job_and_the_others_are_downloaded(fak
     assert (tmp_path / "got/0/out/a").read_text() == "0/out/a"
 
 
+def test_a_job_that_has_stopped_says_why(fake, view):
+    view |= {"state": "ended", "stopped_because": "the limit is spent"}
+    assert Node(fake.folder).job("a").wait().stopped_because == "the limit is spent"
+
+
 def test_a_download_sets_the_files_from_before_a_retry_aside_and_writes_the_table(fake, view, tmp_path):
     view["ends"][1] |= {"argument": "=1+1", "provider_name": "lab", "problem": "a, b"}
     view["ends"][0] |= {"argument": "-3 dB"}

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;
 import java.io.IOException;
@@ -60,6 +62,26 @@ class JobToolsTest {
 
             call("swarm_retry", Map.of("job", "job1", "sum", "1", "queue", true, "stored_inputs", true));
             assertTrue(node.last("job_retry").path("stored_inputs").asBoolean());
+        }
+    }
+
+    @Test
+    void aJobThatItsLimitHasStoppedAnswersWithAnError() throws Exception {
+        JsonNode stopped = new JsonMapper()
+                .readTree(
+                        """
+    {"done": {"id": "abc", "state": "ended", "tasks": 3, "ends": [{"task": 0}], "results": "%s", "credits": "1",
+     "stopped_because": "the limit is spent"}}"""
+                                .formatted(Files.createDirectory(folder.resolve("results"))));
+        try (OwnerServer node = StandInServer.ofLines(folder.resolve("desk"), request -> stopped);
+                RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {
+            tools = new MachineTools(machines, folder.resolve("spent.json"), 10 * Credits.MICROS, List.of("none"));
+            JsonNode answer = call("swarm_run", Map.of("command", "true", "count", 3, "sum", "1"));
+
+            assertEquals(2, answer.path("unfinished").asInt());
+            assertEquals(
+                    "the limit is spent; swarm_retry runs the unfinished tasks",
+                    answer.path("error").asText());
         }
     }
 

@@ -65,7 +65,7 @@ class SwarmCommandsTest {
                 .readTree(
                         """
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
-     "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"]},
+     "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"]}, "stopped_because": "the limit is spent",
      "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
      "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
                                 .formatted(folder));
@@ -108,7 +108,8 @@ class SwarmCommandsTest {
         Files.setLastModifiedTime(folder.resolve("got/0.out"), FileTime.fromMillis(0));
         assertEquals(2, run("swarm retry abc --sum 3 --out ~/got"));
         assertEquals(3_000_000, requests.get(1).path("micros_max").asLong());
-        for (String line : List.of("task 0: --output b matches nothing\n", "failed: 0\n")) {
+        for (String line :
+                List.of("task 0: --output b matches nothing\n", "failed: 0\n", "stopped: the limit is spent\n")) {
             assertTrue(said.err().contains(line), said.err());
         }
         assertTrue(
