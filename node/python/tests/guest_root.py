@@ -23,6 +23,7 @@ unused = shutil.ignore_patterns(
     "_tkinter*",
     "_test*",
     "ast_serialize",
+    "cryptography",
     "pygments",
     "setuptools",
     "_pytest",

@@ -77,7 +77,7 @@ def test_a_frozen_node_ends_the_wait(fake, monkeypatch):
         frozen.bind(str(fake.folder / "frozen"))
         frozen.listen(1)
         for _ in range(3):  # until its backlog is full
-            with pytest.raises(NodeUnavailableError, match="answers nothing|no node answers"):
+            with pytest.raises(NodeUnavailableError, match=r"answers nothing|no node answers"):
                 _connection.ask(fake.folder / "frozen", "list")
 
 

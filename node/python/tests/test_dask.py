@@ -2,6 +2,7 @@
 
 import multiprocessing
 import os
+import socket
 import subprocess
 import sys
 import time
@@ -14,6 +15,7 @@ from conftest import until
 from distributed import Client, KilledWorker, Worker, get_worker
 
 from omerta import Node, OmertaError, _dask_worker
+from omerta._dask_tls import new_identity
 from omerta.dask import OmertaCluster
 
 
@@ -41,9 +43,8 @@ def cluster(fake):
 @pytest.fixture
 def client(cluster):
     async def start(name):
-        return await Worker(
-            cluster.scheduler_address, name=name, host="127.0.0.1", nthreads=1, dashboard_address="127.0.0.1:0"
-        )
+        options = {"host": "127.0.0.1", "protocol": "tls", "nthreads": 1, "dashboard_address": "127.0.0.1:0"}
+        return await Worker(cluster.scheduler_address, name=name, security=cluster.security, **options)
 
     workers = [cluster.sync(start, name) for name in "01"]
     with Client(cluster) as client:
@@ -62,6 +63,18 @@ def test_results_come_through_forwarded_ports_and_survive_scaling_down(fake, clu
     (left,) = cluster.scheduler.workers.values()
     assert fake.requests["pool_scale"]["keep"] == [f"vm{left.name}"]
     assert client.gather(data) == ["on 0", "on 1"]
+
+
+def test_another_program_reaches_neither_the_scheduler_nor_its_pages(cluster):
+    address = f"127.0.0.1:{cluster.scheduler.port}"
+    with pytest.raises(OSError, match=r"Timed out|closed"):
+        Client(f"tcp://{address}", timeout=1)
+    stranger = _dask_worker.tls(new_identity())
+    stranger.tls_ca_file = cluster.security.tls_ca_file
+    with pytest.raises(OSError, match=r"(?i)timed out|tls|ssl"):
+        Client(f"tls://{address}", security=stranger, timeout=1)
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection(("127.0.0.1", cluster.scheduler.http_server.port))
 
 
 def test_the_worker_of_a_lost_vm_is_removed(fake, cluster, client):
@@ -124,6 +137,7 @@ def test_a_task_that_kills_its_worker_fails_alone(fake, cluster):
     options = '{"nthreads": 1, "dashboard_address": "127.0.0.1:0"}'
     with TemporaryDirectory(dir="/dev/shm") as folder, Client(cluster) as client:
         variables = {**os.environ, "OMERTA_TASK": "0", "OMERTA_TASK_DIR": folder}
+        variables["OMERTA_DASK_IDENTITY"] = fake.requests["pool"]["plan"]["env"]["OMERTA_DASK_IDENTITY"]
         variables.pop("PYTHONHASHSEED", None)
         script = subprocess.Popen([sys.executable, "-c", source, str(cluster.scheduler.port), options], env=variables)
         try:

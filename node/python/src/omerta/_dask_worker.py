@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import dask
-from distributed import Nanny
+from distributed import Nanny, Security
 
 CONSUMER = "10.0.2.4"
 FIRST_NANNY_PORT = 10_000
@@ -21,6 +21,12 @@ def is_in_memory(folder: Path, mounts: str) -> bool:
     """Whether files in a folder take the VM's memory, by the text of /proc/mounts."""
     kinds = {Path(words[1]): words[2] for words in map(str.split, mounts.splitlines())}
     return next((kinds[each] for each in (folder, *folder.parents) if each in kinds), "rootfs") in IN_MEMORY
+
+
+def tls(identity: str) -> Security:
+    """Admit only those who have a key and its certificate, given as one PEM text."""
+    parts = {f"tls_{role}_{part}": identity for role in ("client", "scheduler", "worker") for part in ("key", "cert")}
+    return Security(require_encryption=True, tls_ca_file=identity[identity.index("-----BEGIN CERT") :], **parts)
 
 
 async def supervise(scheduler: str, **options: Any) -> None:
@@ -56,7 +62,9 @@ async def main() -> None:
         dask.config.set({"distributed.worker.daemon": False})  # or tasks cannot use multiprocessing
     # A replacement VM may get the IP address of a lost one, so it has other ports.
     ports = {"port": FIRST_NANNY_PORT + int(name), "worker_port": FIRST_WORKER_PORT + int(name)}
-    await supervise(f"tcp://{CONSUMER}:{scheduler_port}", name=name, host=address, **ports, **options)
+    security = tls(os.environ.pop("OMERTA_DASK_IDENTITY"))
+    scheduler = f"tls://{CONSUMER}:{scheduler_port}"
+    await supervise(scheduler, name=name, host=address, protocol="tls", security=security, **ports, **options)
 
 
 if __name__ == "__main__":

@@ -15,6 +15,8 @@ from distributed.utils import NoOpAwaitable
 
 from omerta import Credits, Node, OmertaError, Pool, VMOptions, _options
 from omerta._connection import log
+from omerta._dask_tls import new_identity
+from omerta._dask_worker import tls
 
 __all__ = ["OmertaCluster"]
 
@@ -89,15 +91,21 @@ class OmertaCluster(SpecCluster):
         self._machine = _options.machine(options)
         self._worker_options: dict[str, Any] = dict(worker_options or {})
 
+        identity = new_identity()
+        self._serves_http = "dashboard_address" in (scheduler_options or {})
+
         def open_pool(port: int) -> Pool:
             source = files("omerta").joinpath("_dask_worker.py").read_text()
             command = [python, "-c", source, str(port), json.dumps(self._worker_options)]
             options["allow"] = [*_options.words(options.get("allow", ())), f"local:{port}"]
-            return self._node.pool(command, budget=budget, setup=setup, env=env, **options)
+            variables = {**(env or {}), "OMERTA_DASK_IDENTITY": identity}
+            return self._node.pool(command, budget=budget, setup=setup, env=variables, **options)
 
         self._open_pool = open_pool
         local = {"host": "127.0.0.1", "port": 0, "dashboard_address": "127.0.0.1:0", **(scheduler_options or {})}
-        super().__init__(scheduler={"cls": _Scheduler, "options": local}, asynchronous=asynchronous)
+        security = tls(identity)
+        scheduler = {"cls": _Scheduler, "options": {**local, "protocol": "tls", "security": security}}
+        super().__init__(scheduler=scheduler, security=security, asynchronous=asynchronous)
 
     @property
     def pool(self) -> Pool:
@@ -109,6 +117,10 @@ class OmertaCluster(SpecCluster):
     async def _start(self) -> None:
         await super()._start()
         try:
+            if not self._serves_http:  # Dask always opens that port, and shows tasks and logs there to every local user
+                self.scheduler.http_server.stop()
+                self.scheduler_info["services"].clear()
+                self.scheduler.services.clear()
             direct = self.scheduler.rpc
             self.scheduler.rpc = await _ForwardedConnections(
                 self._forward,
@@ -129,7 +141,7 @@ class OmertaCluster(SpecCluster):
         names = {each: worker.name for worker in workers for each in (worker.address, worker.nanny)}
         try:
             vm = self._node.vm(self.pool.status.workers[names[address]])
-            return f"tcp://127.0.0.1:{vm.forward(get_address_host_port(address)[1])}"
+            return f"tls://127.0.0.1:{vm.forward(get_address_host_port(address)[1])}"
         except (KeyError, OmertaError) as error:
             raise OSError(f"the worker {address} has no VM") from error
 
