@@ -8,11 +8,13 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import io.omerta.node.platform.ClientUser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** A port of this computer, for its own programs alone, that leads to a port of a machine. */
+/** A port of this computer, for this user's programs alone, that leads to a port of a machine. */
 public final class Forward {
     private final Channel server;
     private final int port;
@@ -39,9 +41,7 @@ public final class Forward {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        egress.call(machinePort, (DuplexChannel) channel, refused -> {
-                            ChannelFuture unused = channel.close();
-                        });
+                        GlobalEventExecutor.INSTANCE.execute(() -> admit(channel, egress, machinePort));
                     }
                 })
                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort))
@@ -53,6 +53,20 @@ public final class Forward {
                     bound.cause());
         }
         return new Forward(bound.channel(), machinePort);
+    }
+
+    /** Not on the tunnels' thread, which the look-up of the user would hold up. */
+    private static void admit(Channel channel, Egress egress, int machinePort) {
+        boolean isOwn = ClientUser.isThisUser(
+                (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+        Runnable close = () -> {
+            ChannelFuture unused = channel.close();
+        };
+        channel.eventLoop()
+                .execute(
+                        isOwn
+                                ? () -> egress.call(machinePort, (DuplexChannel) channel, refused -> close.run())
+                                : close);
     }
 
     public int port() {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.BoundedHttpServer;
+import io.omerta.node.platform.ClientUser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

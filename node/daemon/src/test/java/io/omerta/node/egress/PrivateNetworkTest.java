@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.omerta.node.guest.Addresses;
 import io.omerta.node.stream.Reason;
@@ -17,6 +18,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -224,6 +227,29 @@ class PrivateNetworkTest {
         List<Integer> addresses = new ArrayList<>(DnsMessage.addresses(question, answer));
         assertEquals(addresses.isEmpty() ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK, answer[3] & 15);
         return addresses;
+    }
+
+    @Test
+    void aForwardedPortServesNoOtherUser() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("/usr/bin/setpriv"))
+                        && System.getProperty("user.name").equals("root"),
+                "only root on Linux can become another user");
+        Machine machine = new Machine(new PrivateNetwork());
+        Forward forward = Forward.open(consumer.loop(), machine.egress, 0, 80);
+        try {
+            Process other = new ProcessBuilder(
+                            "setpriv", "--reuid=65534", "bash", "-c", "cat </dev/tcp/127.0.0.1/" + forward.port())
+                    .start();
+            boolean isClosed = other.waitFor(30, TimeUnit.SECONDS);
+            other.destroy();
+
+            assertTrue(isClosed);
+            assertEquals(0, other.exitValue());
+            assertEquals(0, machine.asked.size());
+        } finally {
+            forward.close();
+        }
     }
 
     @Test

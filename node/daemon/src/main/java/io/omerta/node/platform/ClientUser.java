@@ -1,4 +1,4 @@
-package io.omerta.node.page;
+package io.omerta.node.platform;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the Unix user at the other end of a connection on loopback, in the kernel's table of sockets (proc_net(5)). Another user can
- * read a token in the process list and be faster than the browser.
+ * Finds the Unix user at the other end of a connection on loopback, in the kernel's table of sockets (proc_net(5)). A port on loopback
+ * is open to every user.
  */
-final class ClientUser {
+public final class ClientUser {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final int ROOT = 0;
 
@@ -25,8 +25,8 @@ final class ClientUser {
 
     private ClientUser() {}
 
-    /** True on a system without that table. */
-    static boolean isThisUser(InetSocketAddress client, InetSocketAddress server) {
+    /** Root passes for this user, since it could become it. True on a system without that table. Blocks for some milliseconds. */
+    public static boolean isThisUser(InetSocketAddress client, InetSocketAddress server) {
         if (!System.getProperty("os.name").equals("Linux")) {
             return true;
         }
@@ -36,10 +36,10 @@ final class ClientUser {
             for (int i = 0; i < READINGS * TABLES.size() && user.isEmpty(); i++) {
                 user = find(TABLES.get(i % TABLES.size()), client, server);
             }
-            // Under WSL a browser of Windows comes through a relay of root's, or has no socket in Linux.
+            // Under WSL a browser of Windows may have no socket in Linux.
             boolean isWsl =
                     System.getProperty("os.version").toLowerCase(Locale.ROOT).contains("microsoft");
-            return user.equals(Optional.of(own)) || (isWsl && user.orElse(ROOT) == ROOT);
+            return user.map(id -> id == own || id == ROOT).orElse(isWsl);
         } catch (IOException | UncheckedIOException unreadable) {
             return false;
         }
