@@ -37,7 +37,9 @@ public final class MachineWishOptions {
             description = "amd64 or arm64 (default: that of the image; any if the provider's small image is used).")
     private String architecture = "";
 
-    @Option(names = "--accelerated", description = "Take no emulated VM. Without this, emulated ones come last.")
+    @Option(
+            names = "--accelerated",
+            description = "Take no emulated VM. Without this, emulated ones come last, unless they are free.")
     private boolean accelerated;
 
     @Option(
@@ -81,7 +83,7 @@ public final class MachineWishOptions {
     @Option(
             names = "--price-max",
             paramLabel = "CREDITS",
-            description = "Most that an hour may cost (default, without --from: 20, or ten times the cheapest offer).")
+            description = "Most that an hour may cost (default: 20, or ten times the cheapest of several offers).")
     private String priceMax = "";
 
     @Option(

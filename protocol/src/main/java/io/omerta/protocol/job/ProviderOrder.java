@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * In which order a consumer asks providers. Nobody is banned. In every order a provider goes to the very end while its record is
- * {@link ProviderRecord#isSuspect suspect}, so that asking again reaches another one.
+ * {@link ProviderRecord#isSuspect suspect}, so that asking again reaches another one, and acceleration puts no paid VM before a free one.
  */
 public enum ProviderOrder {
     /** Accelerated VMs first, then the cheapest; then one that has not failed, is fast, is near. For networks without a grant. */
@@ -48,6 +48,14 @@ public enum ProviderOrder {
         default double roundTrip(T offer) {
             return 0;
         }
+    }
+
+    /** Free before paid, since nobody can check a claim of acceleration; then accelerated before emulated; then the cheapest. */
+    static int compareValue(long micros, boolean isAccelerated, long otherMicros, boolean isOtherAccelerated) {
+        if ((micros == 0) == (otherMicros == 0) && isAccelerated != isOtherAccelerated) {
+            return isAccelerated ? -1 : 1;
+        }
+        return Long.compare(micros, otherMicros);
     }
 
     /**

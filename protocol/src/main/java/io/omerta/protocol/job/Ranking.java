@@ -194,10 +194,8 @@ public final class Ranking<T> {
             return order;
         }
         if (order == 0) {
-            order = Boolean.compare(view.isAccelerated(other), view.isAccelerated(one));
-        }
-        if (order == 0) {
-            order = Long.compare(view.micros(one), view.micros(other));
+            order = ProviderOrder.compareValue(
+                    view.micros(one), view.isAccelerated(one), view.micros(other), view.isAccelerated(other));
         }
         if (order == 0 && !isAdmittedFirst) {
             order = Boolean.compare(ones.failedAtMillis() > 0, others.failedAtMillis() > 0);

@@ -20,9 +20,7 @@ final class RiskOrder<T> {
             } else if (standing != other.standing) {
                 return standing.compareTo(other.standing);
             }
-            return isAccelerated != other.isAccelerated
-                    ? Boolean.compare(other.isAccelerated, isAccelerated)
-                    : Long.compare(micros, other.micros);
+            return ProviderOrder.compareValue(micros, isAccelerated, other.micros, other.isAccelerated);
         }
     }
 

@@ -7,6 +7,11 @@ public final class PriceLimit {
 
     private PriceLimit() {}
 
+    /** The price that counts as the cheapest. That of a sole provider does not, or it would set its own limit. */
+    public static long cheapestMicros(long lowestMicros, long providers) {
+        return providers > 1 ? lowestMicros : 0;
+    }
+
     /** For an hour: ten times the cheapest suitable offer, taken or not, and at least 20 cr. */
     public static long micros(long cheapestMicros) {
         return DEARER_MAX * Math.max(cheapestMicros, USUAL_MICROS);

@@ -51,12 +51,13 @@ class ProviderOrderTest {
     }
 
     @Test
-    void everyOrderAsksADearerAcceleratedOfferBeforeAnEmulatedOne() {
+    void everyOrderAsksADearerAcceleratedOfferBeforeAnEmulatedOneThatIsNotFree() {
         VmOffer accelerated = new VmOffer("a", "a", 9, 5, true, ProviderRecord.NONE, true);
 
         for (ProviderOrder order : ProviderOrder.values()) {
             assertEquals(
                     "aef", ranked(order, offer("f", 2, true, 0), offer("e", 1, true, 0), accelerated), order.name());
+            assertEquals("za", ranked(order, accelerated, offer("z", 0, true, 0)), order.name());
         }
     }
 

@@ -163,8 +163,24 @@ class PricesTest {
         assertEquals(List.of(), asked);
 
         refusal(ANY.atMost(900 * Credits.MICROS));
-        refusal(ANY.from(greedy));
-        assertEquals(List.of(greedy, greedy), asked);
+        assertEquals(List.of(greedy), asked);
+
+        assertTrue(refusal(ANY.from(greedy)).contains("more than the default limit of 30 credits"));
+        assertEquals(List.of(greedy), asked);
+    }
+
+    @Test
+    void aSoleProviderDoesNotSetItsOwnLimit() {
+        PeerId sole = offers(1, 21 * Credits.MICROS, 1);
+
+        assertEquals(
+                "every matching VM costs more than the default limit of 20 credits an hour;"
+                        + " see \"omerta machine offers\", and allow the price with --price-max",
+                refusal(ANY));
+        assertEquals(List.of(), asked);
+
+        refusal(ANY.atMost(21 * Credits.MICROS));
+        assertEquals(List.of(sole), asked);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rental.PriceLimit;
 import io.omerta.sim.economics.nodes.api.Offer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,13 +99,15 @@ final class Neighbourhood {
         return all;
     }
 
-    /** Adds the neighbours' free VMs to a list, and returns the lowest price of all, taken or not. */
+    /** Adds the neighbours' free VMs to a list, and returns the {@link PriceLimit#cheapestMicros cheapest price} of all, taken or not. */
     long collectOffers(Identity consumer, int vmSize, List<Offer> offers) {
         List<Identity> neighbours = of(consumer);
         long cheapest = MoneyTerms.RATE_MAX;
+        int sellers = 0;
         for (int i = 0; i < neighbours.size(); i++) {
             Identity other = neighbours.get(i);
             if (other.sells(vmSize) && other != consumer) {
+                sellers++;
                 cheapest = Math.min(cheapest, other.priceMicros);
                 if (other.hasRoom(vmSize)) {
                     offers.add(other);
@@ -114,7 +117,7 @@ final class Neighbourhood {
         if (!consumer.avoided.isEmpty()) {
             offers.removeAll(consumer.avoided);
         }
-        return cheapest;
+        return PriceLimit.cheapestMicros(cheapest, sellers);
     }
 
     /** Its witnesses so far while they are all online, else its five most trusted neighbours; none if there are too few. */

@@ -97,7 +97,7 @@ public final class JobFleet implements Fleet {
     }
 
     private Wish bounded(List<Offer> offers) {
-        return named.isEmpty() ? Offer.bound(wish, offers, tenant.ownPrice()) : wish;
+        return Offer.bound(wish, offers, tenant.ownPrice());
     }
 
     /** See {@link Offer#lacks}. */

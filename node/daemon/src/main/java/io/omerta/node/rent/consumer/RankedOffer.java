@@ -177,7 +177,7 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
     }
 
     private static String after(VmOffer before, VmOffer offer, ProviderOrder order) {
-        if (before.isAccelerated() && !offer.isAccelerated()) {
+        if (before.isAccelerated() && !offer.isAccelerated() && (before.micros() == 0) == (offer.micros() == 0)) {
             return "but not known to be accelerated";
         } else if (offer.micros() > before.micros()) {
             return "dearer";

@@ -10,6 +10,7 @@ import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.rental.PriceLimit;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /**
  * What a provider says that it rents out now.
@@ -142,19 +143,18 @@ public record Offer(
     }
 
     /**
-     * A wish with a limit to its price, unless it has one or names its providers: any member can ask for all that a consumer has,
-     * and would be paid when the others are taken.
+     * A wish with a limit to its price, unless it has one: any member can ask for all that a consumer has, and would be paid when
+     * it is named, or when the others are taken.
      */
     public static Wish bound(Wish wish, List<Offer> offers, BalancePrice own) {
-        if (wish.microsPerHourMax() != Long.MAX_VALUE || !wish.from().isEmpty()) {
+        if (wish.microsPerHourMax() != Long.MAX_VALUE) {
             return wish;
         }
-        long cheapest = offers.stream()
-                .filter(offer -> offer.wouldSuit(wish))
+        LongSummaryStatistics prices = offers.stream()
+                .filter(offer -> offer.wouldSuit(wish.from(offer.provider)))
                 .mapToLong(offer -> offer.microsFor(wish))
-                .min()
-                .orElse(0);
-        return wish.atMost(PriceLimit.micros(cheapest, own));
+                .summaryStatistics();
+        return wish.atMost(PriceLimit.micros(PriceLimit.cheapestMicros(prices.getMin(), prices.getCount()), own));
     }
 
     /** The most that an hour would cost for a wish; its limit if no offer suits. */
@@ -221,9 +221,15 @@ public record Offer(
         if (offers.isEmpty()) {
             return new RentException("no reachable peer offers VMs; \"omerta node peers\" lists the peers");
         }
+        Wish bounded = bound(wish, offers, own);
+        String limit = Amount.text(bounded.microsPerHourMax());
+        if (offers.stream().anyMatch(offer -> offer.wouldSuit(wish))
+                && offers.stream().noneMatch(offer -> offer.wouldSuit(bounded))) {
+            return new RentException("every matching VM costs more than the default limit of " + limit
+                    + " credits an hour; see \"omerta machine offers\", and allow the price with --price-max");
+        }
         if (offers.stream().anyMatch(offer -> offer.suits(wish))) {
-            return new RentException("all VMs of up to "
-                    + Amount.text(bound(wish, offers, own).microsPerHourMax())
+            return new RentException("all VMs of up to " + limit
                     + " credits an hour are taken; try again later, or allow dearer ones with --price-max");
         }
         List<String> lacking = offers.stream()

@@ -28,7 +28,7 @@ public interface Trader {
     /**
      * The most that it pays for an hour of a new rental and its renewals. Dearer offers are not passed to {@link #choose}.
      *
-     * @param cheapestMicros the lowest price among its neighbours, including those whose VMs are taken
+     * @param cheapestMicros the lowest price among its neighbours, including those whose VMs are taken; 0 if only one sells
      */
     default long priceLimitMicros(Member self, long cheapestMicros) {
         return Long.MAX_VALUE;
