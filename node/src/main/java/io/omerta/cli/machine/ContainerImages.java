@@ -74,7 +74,11 @@ final class ContainerImages {
                     new ArrayList<>(kernel(store, architecture, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
             Image image = new Image(parts, architecture);
-            store.name(name, image, pinned.image().start(pinned.source()), isCached || !registry.hasUsedLogin());
+            store.name(
+                    name,
+                    image,
+                    pinned.image().start(pinned.source()),
+                    isCached || (reference.isInOpenRegistry() && !registry.hasUsedLogin()));
             layers.assignTo(name);
             progress.accept("pinned to " + pinned.source());
             return image;

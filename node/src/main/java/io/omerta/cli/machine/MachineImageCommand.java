@@ -338,15 +338,13 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
 
         private Image.Part container(ImageStore store, Path saved) throws IOException {
-            boolean outdated = initramfs == null && ContainerImages.isSmallOutdated(store);
-            if (outdated) {
-                terminal.err()
-                        .println(
-                                "warning: another version built the image \"small\", so the container's settings may be ignored and it needs /bin/sh; run \"omerta machine image make\" and add it again");
+            if (initramfs == null && ContainerImages.isSmallOutdated(store)) {
+                throw new InvalidInputException(
+                        "another version built the image \"small\", which may ignore the container's settings; run \"omerta machine image make\", and add it again");
             }
             try (ContainerArchive archive = new ContainerArchive(saved)) {
                 ContainerImage image = archive.image(architecture(store));
-                start = outdated ? ContainerStart.NONE : image.start("");
+                start = image.start("");
                 return ContainerImages.rootDisk(store, image, !ignoreConfig, terminal.err()::println);
             } catch (IOException e) {
                 throw new IOException(saved + ": " + DeskClient.printable(FileTrouble.reason(e)), e);

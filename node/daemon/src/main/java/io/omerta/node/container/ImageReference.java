@@ -2,6 +2,7 @@ package io.omerta.node.container;
 
 import java.net.URI;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 public record ImageReference(String registry, String repository, String version) {
     static final String DOCKER_HUB = "docker.io";
 
+    private static final Set<String> OPEN_REGISTRIES = Set.of(
+            DOCKER_HUB, "ghcr.io", "quay.io", "gcr.io", "registry.k8s.io", "public.ecr.aws", "mcr.microsoft.com");
     private static final int LENGTH_MAX = 240;
     private static final String LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?";
     private static final String PORT = ":[0-9]{1,5}";
@@ -45,6 +48,11 @@ public record ImageReference(String registry, String repository, String version)
                 registry.equals(DOCKER_HUB) && !path.contains("/") ? "library/" + path : path,
                 Objects.requireNonNullElse(
                         form.group("digest"), Objects.requireNonNullElse(form.group("tag"), "latest")));
+    }
+
+    /** Whether everybody reaches the registry. Any other may be guarded by its network alone. */
+    public boolean isInOpenRegistry() {
+        return OPEN_REGISTRIES.contains(registry);
     }
 
     static String canonical(String host) {

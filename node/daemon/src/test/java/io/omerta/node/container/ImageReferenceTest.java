@@ -26,6 +26,18 @@ class ImageReferenceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "python, true",
+        "ghcr.io/a/b, true",
+        "localhost:5000/a, false",
+        "registry.example.com/a, false",
+        "ghcr.io.example/a, false"
+    })
+    void onlyRegistriesForEverybodyAreOpen(String written, boolean isOpen) {
+        assertEquals(isOpen, ImageReference.parse(written).isInOpenRegistry());
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {"", "Python:3", "a:", "a@sha256:12", "../a", "./a.tar", "/a", "a//b", "a/../b", "a+b:1", "a:1 "})
     void otherTextsAreRefused(String written) {
