@@ -229,19 +229,6 @@ final class JobOptions {
         order.set("plan", Binding.write(plan));
         order.set("policy", Binding.write(policy()));
         limit(order);
-        if (plan.arguments().isEmpty()
-                && taskCount > 1
-                && !each.isEmpty()
-                && !each.contains("{i}")
-                && !each.contains("OMERTA_TASK")) {
-            warn.accept("warning: --each has no {i}, so it adds the same to the command of every task");
-        }
-        if (line.matches("(?s).*(?<!\\$)\\{i}.*")) {
-            warn.accept("warning: {i} is replaced only in --each; in the command, write $OMERTA_TASK");
-        }
-        if (!plan.arguments().isEmpty() && JobOrder.mayMisplaceArgument(line + each)) {
-            warn.accept(JobOrder.ARGUMENT_WARNING);
-        }
         return order;
     }
 

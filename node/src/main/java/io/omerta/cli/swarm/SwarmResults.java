@@ -11,7 +11,6 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
-import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.ResultFiles;
 import io.omerta.node.swarm.ResultFolder;
 import io.omerta.node.swarm.TaskTable;
@@ -118,7 +117,6 @@ final class SwarmResults {
         view.path("lines")
                 .valueStream()
                 .map(JsonNode::asText)
-                .filter(line -> !line.equals(JobOrder.ARGUMENT_WARNING)) // printed before the submission
                 .forEach(line -> progress.println(DeskClient.printable(names.annotate(line))));
         lines = view.path("lines_ever").asLong();
         view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));

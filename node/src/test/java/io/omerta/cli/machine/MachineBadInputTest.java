@@ -221,11 +221,18 @@ class MachineBadInputTest {
         offer(OFFER.replace("price: 2", "price: 900"));
         try {
             assertRefused(
-                    "machine request --image junk --time 2h",
+                    "machine request --image junk --time 2h --price-max 900",
                     "the account cannot spend so much: the rental locks 1800 credits, and 999.* are spendable. Ask for less time.*");
         } finally {
             offer(OFFER);
         }
+    }
+
+    @Test
+    void aJobWhoseTasksWouldAllGetTheSameText(@TempDir Path study) throws IOException {
+        Path job = Files.writeString(study.resolve("job.yaml"), "image: junk\ncount: 2\nout: got\nrun: cat part-{i}\n");
+
+        assertRefused("swarm run -f " + job, ".i. is replaced only in --each.*");
     }
 
     @Test

@@ -85,17 +85,6 @@ class StandInNodeTest {
     }
 
     @Test
-    void aTextForEachTaskThatIsTheSameForAllIsWarnedOf() throws IOException {
-        try (OwnerServer unused = endedJob()) {
-            run("swarm", "run", "--count", "4", "--each", "part-{n}", "--", "cat");
-            assertTrue(transcript.err().contains("--each has no {i}"), transcript.err());
-
-            run("swarm", "run", "--count", "4", "--each", "part-{i}", "--", "cat");
-            assertTrue(transcript.err().startsWith("job abc"), transcript.err());
-        }
-    }
-
-    @Test
     void aFolderWithResultsOfAnotherJobIsRefused() throws IOException {
         Path out = Files.createDirectory(temporary.resolve("out"));
         for (int task : List.of(1, 2, 10)) {

@@ -236,16 +236,6 @@ class SwarmCommandsTest {
                 Binding.read(requests.get(0).path("policy"), JobPolicy.class));
     }
 
-    @ParameterizedTest
-    @CsvSource({"make\\n./work, true", "./work # all, true", "./work $OMERTA_ARG # all, false", "grep 'a #b' x#y, false"
-    })
-    void aScriptThatMayMisplaceItsArgumentGetsAWarning(String script, boolean warns) throws IOException {
-        write("args", "a\nb\n");
-        write("job.yaml", "args_from: args\nout: got\nrun: \"" + script + "\"");
-        assertEquals(2, run("swarm run -f ~/job.yaml"), said.err());
-        assertEquals(warns, said.err().contains("appended to the last line"), said.err());
-    }
-
     private void hasJobs(String... commands) {
         ArrayNode jobs = ((ObjectNode) answer.path("done")).putArray("jobs");
         for (String command : commands) {
@@ -318,12 +308,5 @@ class SwarmCommandsTest {
         assertEquals(3, run("swarm run -f ~/job.yaml"), said.err());
         assertTrue(said.err().contains(message), said.err());
         assertEquals(List.of(), requests);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"part-{i}, true", "part-${i}, false"})
-    void aPlaceholderInTheCommandGetsAWarning(String word, boolean warns) {
-        run("swarm run --count 2 --out ~/got -- cat " + word);
-        assertEquals(warns, said.err().contains("{i} is replaced only in --each"), said.err());
     }
 }

@@ -84,13 +84,18 @@ final class Delivery {
     }
 
     /** Also after a failure: a later start of the node must not overwrite what the owner has done in the folder since. */
-    void settle() {
+    void settle(boolean hasFailed) {
         try {
-            DurableFile.write(mark, "");
+            DurableFile.write(mark, hasFailed ? "failed\n" : "");
         } catch (IOException full) {
             // The next start of the node writes the results again.
         }
         isPending = false;
+    }
+
+    /** Whether the results could not be written, so that the job may hold their only copy. */
+    boolean hasFailed() {
+        return mark.toFile().length() > 0;
     }
 
     void cancel() {

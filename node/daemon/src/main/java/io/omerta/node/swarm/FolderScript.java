@@ -17,6 +17,9 @@ final class FolderScript {
         CHECKPOINT
     }
 
+    /** Or {@code program | tee log} would pass when the program fails. A shell that lacks the option would exit at it. */
+    private static final String PIPEFAIL = "if (set -o pipefail) 2>/dev/null; then set -o pipefail; fi; ";
+
     private final TaskPlan plan;
     private final String root;
 
@@ -58,9 +61,10 @@ final class FolderScript {
     }
 
     private String start() {
-        String exports = quoted(plan.environment().entrySet().stream()
-                .map(each -> "export " + each.getKey() + "=" + quoted(each.getValue()) + "; ")
-                .collect(Collectors.joining()));
+        String exports = quoted(PIPEFAIL
+                + plan.environment().entrySet().stream()
+                        .map(each -> "export " + each.getKey() + "=" + quoted(each.getValue()) + "; ")
+                        .collect(Collectors.joining()));
         StringBuilder script = new StringBuilder(root)
                 .append(
                         """

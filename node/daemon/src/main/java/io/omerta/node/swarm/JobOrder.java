@@ -10,6 +10,7 @@ import io.omerta.protocol.job.JobSettings.Option;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -46,10 +47,6 @@ public record JobOrder(
     public static final int COUNT_MAX = 100_000;
 
     public static final int DEFAULT_TRIES = JobSettings.DEFAULT_TRIES;
-
-    /** See {@link #mayMisplaceArgument}. */
-    public static final String ARGUMENT_WARNING =
-            "warning: each argument is appended to the last line of the script, even inside a comment; write \"$OMERTA_ARG\" where it belongs";
 
     static final int MACHINES_MAX = 200;
     private static final int TRIES_MAX = 100;
@@ -212,10 +209,32 @@ public record JobOrder(
         return plan.arguments().isEmpty() ? "" : plan.arguments().get(task);
     }
 
-    /** Whether the argument is appended to a script in which it may not reach the command that is meant. */
-    public static boolean mayMisplaceArgument(String line) {
+    /**
+     * Why the tasks may not get the number or argument that their owner means; they would then all compute the same, and count as
+     * done. Only new commands are checked, so that a stored job goes on.
+     */
+    public Optional<String> misplacement() {
+        String line = command + each;
+        boolean readsVariable = line.matches("(?s).*OMERTA_(TASK\\b|ARG).*");
+        if (!readsVariable && command.matches("(?s).*(?<!\\$)\\{i}.*")) {
+            return Optional.of(
+                    "{i} is replaced only in --each. In the command, write $OMERTA_TASK for the task's number;"
+                            + " if {i} belongs to a program's text, send that as a file");
+        }
+        if (!readsVariable && plan.arguments().isEmpty() && count > 1 && !each.isEmpty() && !each.contains("{i}")) {
+            return Optional.of(
+                    "--each has no {i}, so it would add the same to every task; write {i} for the task's number,"
+                            + " or move the text into the command");
+        }
         String unquoted = line.strip().replaceAll("(?s)\\\\.|'[^']*'|\"[^\"]*\"", "_");
-        return !line.contains("OMERTA_ARG") && (line.endsWith("\n") || unquoted.matches("(?s).*(\n|(^|[\\s;])#).*"));
+        if (!plan.arguments().isEmpty()
+                && !line.contains("OMERTA_ARG")
+                && (line.endsWith("\n") || unquoted.matches("(?s).*(\n|(^|[\\s;])#).*"))) {
+            return Optional.of(
+                    "the command has several lines or a comment, so an appended argument may miss its program;"
+                            + " write \"$OMERTA_ARG\" where it belongs");
+        }
+        return Optional.empty();
     }
 
     /** The shell's line of a task. */

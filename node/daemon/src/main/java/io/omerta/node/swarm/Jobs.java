@@ -187,9 +187,6 @@ public final class Jobs implements AutoCloseable {
     public synchronized KeptJob begin(JobOrder order, @Nullable Path inputs) throws IOException {
         requireFreeFolders(order, List.of());
         KeptJob job = store(order, inputs, false);
-        if (!order.plan().arguments().isEmpty() && JobOrder.mayMisplaceArgument(order.command() + order.each())) {
-            job.tell(JobOrder.ARGUMENT_WARNING);
-        }
         job.warnAboutOut();
         jobs.add(job);
         hasNews.set(true);

@@ -312,9 +312,12 @@ public final class KeptJob {
         return orderBytes;
     }
 
-    /** Whether it is over, and nothing has happened to it since a time. A queued or retried job may finish weeks after its submission. */
+    /** Whether it is over, has failed no delivery, and nothing has happened to it since a time. A queued or retried job may finish weeks after its submission. */
     synchronized boolean hasRestedSince(long millis) {
-        return loaded == null && summary.state() != Job.State.RUNNING && lastActiveMillis < millis;
+        return loaded == null
+                && summary.state() != Job.State.RUNNING
+                && lastActiveMillis < millis
+                && !delivery.hasFailed();
     }
 
     /** Tells the owner now what would keep the results from {@link Submission#out}. */
@@ -336,7 +339,7 @@ public final class KeptJob {
                     tell(problem);
                     shared.log().accept("job " + id + ": " + problem);
                 }
-                delivery.settle();
+                delivery.settle(!problem.isEmpty());
             }
         }
     }

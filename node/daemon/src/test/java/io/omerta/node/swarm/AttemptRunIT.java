@@ -152,6 +152,11 @@ class AttemptRunIT {
         assertEquals("a=2", outputs());
     }
 
+    @Test
+    void aPipelineFailsWithAnyOfItsCommands() throws IOException {
+        assertEquals(7, finish(task("(exit 7) | cat\necho survived", "{}")).exitCode());
+    }
+
     /** The stand-in for grep shows the kernel's count of kills, which the task raises. */
     @Test
     void aKillForMemoryFailsATaskThatExitsWithZero() throws IOException {

@@ -257,6 +257,10 @@ class JobsIT {
 
         assertTrue(logged.remove(0).contains("omerta swarm results lost --out DIR"));
         assertTrue(job.view(0, 0).lines().stream().anyMatch(line -> line.contains("cannot be written")));
+        begin("over", "true", "").end();
+        aheadMillis = Duration.ofDays(31).toMillis();
+        restart();
+        await(() -> !Files.exists(folder.resolve("jobs/over")));
         assertEquals("kept\n", Files.readString(job.results().resolve("0.out")));
     }
 

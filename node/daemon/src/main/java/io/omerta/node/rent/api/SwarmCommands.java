@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,7 @@ final class SwarmCommands {
 
     private @Nullable JsonNode submit(SubmitJob request, Client client) throws IOException {
         JobOrder order = order(request, QUEUE_HINT);
+        requirePlacement(order);
         return begun(jobs.begin(order, inputs(request, order)), request, client);
     }
 
@@ -121,6 +123,13 @@ final class SwarmCommands {
         }
     }
 
+    private static void requirePlacement(JobOrder order) throws RentException {
+        Optional<String> problem = order.misplacement();
+        if (problem.isPresent()) {
+            throw new RentException(problem.get());
+        }
+    }
+
     private void requireOffer(JobOrder order, String hint) throws IOException {
         Wish wish = wishes.readForAnyProvider(order.machine());
         EgressRules.of(wish.allow());
@@ -135,8 +144,9 @@ final class SwarmCommands {
             members.requireIn();
             Wish named = wishes.read(order.machine());
             List<Offer> offers = tenant.offers();
+            Wish bounded = Offer.bound(named, offers, tenant.ownPrice());
             long suiting =
-                    offers.stream().filter(offer -> offer.wouldSuit(named)).count();
+                    offers.stream().filter(offer -> offer.wouldSuit(bounded)).count();
             if (suiting == 0) {
                 throw new RentException(
                         Offer.noneSuits(offers, named, tenant.ownPrice()).getMessage() + hint);
@@ -206,6 +216,10 @@ final class SwarmCommands {
             throws IOException {
         requireOwnNetwork(changed, job.brief().machine().network());
         JobOrder order = read(changed, job.id(), job.brief().sinceMillis());
+        if (!order.command().equals(job.brief().command())
+                || !order.each().equals(job.brief().each())) {
+            requirePlacement(order);
+        }
         if (request.changes().containsKey("machine") || request.changes().containsKey("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
