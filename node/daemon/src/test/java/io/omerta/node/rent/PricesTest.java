@@ -143,6 +143,7 @@ class PricesTest {
                         .with("cpus", 1)
                         .with("memory", 1L << 30)
                         .with("hours", Long.MAX_VALUE)
+                        .with("lock_seconds", Offer.SECONDS_MIN)
                         .with("micros_per_hour", microsPerHour));
         return peer(number);
     }
@@ -250,6 +251,30 @@ class PricesTest {
                 new WishReader(tenant)
                         .read(Binding.read(new JsonMapper().readTree(request), Rent.class))
                         .from());
+    }
+
+    @Test
+    void aProviderThatNamesNoSmallestLockGetsOneForTenMinutes() {
+        PeerId old = peer(1);
+        offers.put(
+                old,
+                Note.about("offer")
+                        .with("free", 1)
+                        .with("cpus", 1)
+                        .with("memory", 1L << 30)
+                        .with("hours", 24)
+                        .with("micros_per_hour", 6 * Credits.MICROS));
+        takesReservations = true;
+        List<String> lines = new ArrayList<>();
+
+        assertThrows(RentException.class, () -> tenant.request(ANY.lasting(120), lines::add));
+
+        assertEquals(
+                List.of("locking 1 credits"),
+                lines.stream().filter(line -> line.startsWith("locking")).toList());
+        assertEquals(
+                List.of(new Fleet.Place(old, 1, Credits.MICROS, Credits.MICROS, false)),
+                new JobFleet(tenant, folder.resolve("socket"), ANY.lasting(120)).places());
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class JobFleet implements Fleet {
     private final List<String> named;
 
     /** What the job has reckoned with: a provider that asks for more by the time of renting does not get it. */
-    private volatile Map<PeerId, Long> microsPerHour = Map.of();
+    private volatile Map<PeerId, Offer> reckoned = Map.of();
 
     /**
      * @param socket of this node
@@ -71,10 +71,6 @@ public final class JobFleet implements Fleet {
         this.wish = wish;
     }
 
-    private static long price(long microsPerHour, long seconds) {
-        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
-    }
-
     /**
      * @param spentMicros what a job that is retried has cost
      * @throws RentException if the rest of a limit pays for none of the suitable offers, with the least that would
@@ -87,7 +83,7 @@ public final class JobFleet implements Fleet {
             throw new RentException("a spending limit of " + Amount.text(limitMicros) + " credits pays for no VM"
                     + (spentMicros == 0 ? "" : " after the " + Amount.text(spentMicros) + " that the job has cost")
                     + "; the least that does is " + Amount.text(spentMicros + least)
-                    + ", for one minute at the cheapest suitable offer");
+                    + ", for the shortest rental at the cheapest suitable offer");
         }
     }
 
@@ -110,13 +106,13 @@ public final class JobFleet implements Fleet {
         List<Offer> suiting = offers.stream()
                 .filter(offer -> isAllowed(offer.provider()) && offer.wouldSuit(bounded))
                 .toList();
-        microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer.microsFor(wish)));
+        reckoned = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer));
         return suiting.stream()
                 .map(offer -> new Place(
                         offer.provider(),
                         offer.free(),
-                        price(offer.microsFor(wish), wish.seconds()),
-                        price(offer.microsFor(wish), 0),
+                        offer.lockMicros(wish, wish.seconds()),
+                        offer.lockMicros(wish, 0),
                         offer.isAccelerated()))
                 .sorted(Comparator.comparingLong(Place::micros))
                 .toList();
@@ -135,11 +131,13 @@ public final class JobFleet implements Fleet {
 
     @Override
     public Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
-        long rate = microsPerHour.getOrDefault(provider, 0L);
-        if (price(rate, 0) > microsMax) {
+        Offer offer = reckoned.get(provider);
+        long rate = offer == null ? 0 : offer.microsFor(wish);
+        if (offer != null && offer.lockMicros(wish, 0) > microsMax) {
             throw new IOException("its price has risen");
         }
-        long seconds = price(rate, wish.seconds()) <= microsMax ? wish.seconds() : Credits.seconds(rate, microsMax);
+        long seconds =
+                Credits.price(rate, wish.seconds()) <= microsMax ? wish.seconds() : Credits.seconds(rate, microsMax);
         try {
             return new JobMachine(
                     tenant.request(wish.from(provider).atMost(rate).lasting(seconds), say::accept));

@@ -151,9 +151,13 @@ final class PaidRental implements Rental {
         if (isSignedFor) {
             return signedMicros();
         }
-        // The first lock bounds what is paid ahead, and a renewal's does not.
+        // Only a first lock that ends with the rental bounds what is paid ahead.
         boolean isRenewed = state.next != null || !current.session().equals(rented.session());
-        return costMicrosMax() + (isRenewed ? Credits.price(current.microsPerHourMax(), Offer.SECONDS_MIN) : 0);
+        long lockedSeconds =
+                payment.metering(current.session()).map(Metering::lengthMillis).orElse(0L) / 1_000;
+        long spareSeconds = Math.max(0, lockedSeconds - Math.max(current.seconds(), Offer.SECONDS_MIN));
+        long aheadSeconds = isRenewed ? Offer.SECONDS_MIN : Math.min(spareSeconds, Offer.SECONDS_MIN);
+        return costMicrosMax() + Credits.price(current.microsPerHourMax(), aheadSeconds);
     }
 
     @Override

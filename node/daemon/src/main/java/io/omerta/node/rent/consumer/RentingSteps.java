@@ -106,8 +106,7 @@ public final class RentingSteps {
 
     /** What the first session locks. */
     static long lockMicros(Offer offer, Wish wish) {
-        long hourly = offer.microsFor(wish);
-        return hourly == 0 ? 0 : lockMicros(hourly, offer.firstSeconds(wish));
+        return offer.lockMicros(wish, offer.firstSeconds(wish));
     }
 
     /** @throws RentException if no lock can be made now */
@@ -130,10 +129,6 @@ public final class RentingSteps {
             throw new RentException(
                     (earlierRefusal.isEmpty() ? "" : earlierRefusal + "\n") + why + cause(why, ports.payment()), true);
         });
-    }
-
-    private static long lockMicros(long microsPerHour, long seconds) {
-        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
     }
 
     private Rented take(List<RankedOffer> suiting, int number, Wish bounded) throws IOException {
@@ -177,7 +172,7 @@ public final class RentingSteps {
                 }
                 last = refusal(offer, image, session, number);
                 if (last.isEmpty()) {
-                    use(rented, image, salt, offer.firstSeconds(wish), tenant.renewalLimitMicros(bounded, rented));
+                    use(rented, image, salt, offer, tenant.renewalLimitMicros(bounded, rented));
                     up = true;
                     tenant.failedStarts()
                             .booted(FailedStarts.Vm.of(stored, wish))
@@ -317,16 +312,16 @@ public final class RentingSteps {
         }
     }
 
-    private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
+    private void use(Rented rented, Image image, ByteString salt, Offer offer, long renewalMicrosMax)
             throws IOException {
-        Tenancy tenancy = tenant.rentals().begin(rented, firstSeconds, renewalMicrosMax);
+        Tenancy tenancy = tenant.rentals().begin(rented, offer.firstSeconds(wish), renewalMicrosMax);
         heardNanos = System.nanoTime();
         boolean up = false;
         try {
             if (rented.microsPerHour() == 0) {
                 say.line(FREE + rented.id() + BOOTS);
             } else {
-                lock(rented, salt, firstSeconds);
+                lock(rented, salt, offer);
             }
             isProvidersTurn = true;
             await(rented, Payment.Stage.RUNNING);
@@ -346,8 +341,9 @@ public final class RentingSteps {
         }
     }
 
-    private void lock(Rented rented, ByteString salt, long firstSeconds) throws IOException {
-        long amount = lockMicros(rented.microsPerHour(), firstSeconds);
+    private void lock(Rented rented, ByteString salt, Offer offer) throws IOException {
+        long amount = lockMicros(offer, wish);
+        long firstSeconds = offer.firstSeconds(wish);
         if (firstSeconds < rented.seconds()) {
             say.line("a lock covers " + firstSeconds / 3_600
                     + " h, and this node must be online to renew it; the whole time costs "

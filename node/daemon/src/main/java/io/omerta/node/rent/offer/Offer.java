@@ -2,6 +2,7 @@ package io.omerta.node.rent.offer;
 
 import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.wallet.Amount;
@@ -23,6 +24,7 @@ import java.util.LongSummaryStatistics;
  * @param microsPerHour the price of the largest VM
  * @param secondsLeft until the provider's hours end for the day
  * @param factorPermille by which the provider says that its balance scales its price; 0 for a fixed price
+ * @param lockSeconds what the smallest lock that the provider accepts must pay for
  */
 public record Offer(
         PeerId provider,
@@ -41,9 +43,13 @@ public record Offer(
         HourlyPrice price,
         Architecture architecture,
         long secondsLeft,
-        long factorPermille) {
+        long factorPermille,
+        long lockSeconds) {
     /** A lock must cover so much, which is the most that is paid ahead. */
     public static final long SECONDS_MIN = 60;
+
+    /** What a provider wants whose offer names no smallest lock. */
+    private static final long LOCK_SECONDS_MAX = 600;
 
     /** More than any VM may take to boot. */
     public static final long BOOT_MILLIS = 600_000;
@@ -84,7 +90,8 @@ public record Offer(
                 HourlyPrice.flat(microsPerHour),
                 Architecture.AMD64,
                 Long.MAX_VALUE,
-                0);
+                0,
+                SECONDS_MIN);
     }
 
     public static Offer of(PeerId provider, Note answer, double roundTripMillis) {
@@ -109,7 +116,8 @@ public record Offer(
                 bySize.isFlat() || answer.truth("lease") ? HourlyPrice.flat(answer.number("micros_per_hour")) : bySize,
                 ImageNotes.architecture(answer),
                 answer.number("seconds_left", Long.MAX_VALUE),
-                answer.number("factor_permille"));
+                answer.number("factor_permille"),
+                Math.max(SECONDS_MIN, Math.min(answer.number("lock_seconds", LOCK_SECONDS_MAX), LOCK_SECONDS_MAX)));
     }
 
     /** The longest session with a provider that offers so many hours. */
@@ -130,6 +138,11 @@ public record Offer(
     /** What an hour of a VM costs. */
     public long microsFor(Wish wish) {
         return price.microsFor(wish.size());
+    }
+
+    /** What must be locked for a VM of a wish's size and some time. */
+    public long lockMicros(Wish wish, long seconds) {
+        return Credits.price(microsFor(wish), Math.max(seconds, lockSeconds));
     }
 
     /** How much of a wish the first lock covers. */

@@ -7,6 +7,7 @@ import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.PeerId;
@@ -36,6 +37,7 @@ record Admission(QemuCheck check, Capacity capacity, ImageStore images, Promises
                 .with("memory", largest.memoryBytes())
                 .with("scratch", largest.scratchBytes())
                 .with("hours", offered.hours())
+                .with("lock_seconds", Offer.SECONDS_MIN)
                 .with("seconds_left", offered.availability().secondsLeft())
                 .with("micros_per_hour", isFree ? 0 : offered.price().microsFor(largest))
                 .with("base_micros", offered.price().baseMicros())

@@ -206,6 +206,11 @@ class ProviderServiceTest {
     }
 
     @Test
+    void anOfferNamesTheSmallestLock() throws IOException {
+        assertEquals(60, offer().lockSeconds());
+    }
+
+    @Test
     void anOfferNamesNoMoreThanTheComputerHas() throws IOException {
         terms.set(new OfferTerms(9, new MachineSize(2, 64L << 30, 1L << 40), 2, 2_000_000, List.of(), List.of()));
         assertEquals(850L << 20, offer().memoryBytes());
