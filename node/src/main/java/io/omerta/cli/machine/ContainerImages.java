@@ -78,7 +78,7 @@ final class ContainerImages {
                     name,
                     image,
                     pinned.image().start(pinned.source()),
-                    isCached || (reference.isInOpenRegistry() && !registry.hasUsedLogin()));
+                    isCached || reference.isPublic(registry.hasUsedLogin()));
             layers.assignTo(name);
             progress.accept("pinned to " + pinned.source());
             return image;

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PulledImageCacheIT {
     /** Only a new process can be given the variable that locates a login. */
     @ParameterizedTest
-    @CsvSource({"false, false, true", "true, false, false", "true, true, true"})
-    void providersMayKeepAnImageThatNeededALoginOnlyOnRequest(
+    @CsvSource({"false, false, false", "true, false, false", "true, true, true"})
+    void providersMayKeepAnImageOfAPrivateRegistryOnlyOnRequest(
             boolean needsLogin, boolean asksForCache, boolean isKept, @TempDir Path folder) throws Exception {
         NodeFolder node = new NodeFolder(folder.resolve("node"));
         String data = "--data=" + node.root();

@@ -50,9 +50,9 @@ public record ImageReference(String registry, String repository, String version)
                         form.group("digest"), Objects.requireNonNullElse(form.group("tag"), "latest")));
     }
 
-    /** Whether everybody reaches the registry. Any other may be guarded by its network alone. */
-    public boolean isInOpenRegistry() {
-        return OPEN_REGISTRIES.contains(registry);
+    /** Whether everybody can pull the image. Any other than an open registry may be guarded by its network alone. */
+    public boolean isPublic(boolean hasUsedLogin) {
+        return !hasUsedLogin && OPEN_REGISTRIES.contains(registry);
     }
 
     static String canonical(String host) {

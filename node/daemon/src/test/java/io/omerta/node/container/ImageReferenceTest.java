@@ -33,8 +33,9 @@ class ImageReferenceTest {
         "registry.example.com/a, false",
         "ghcr.io.example/a, false"
     })
-    void onlyRegistriesForEverybodyAreOpen(String written, boolean isOpen) {
-        assertEquals(isOpen, ImageReference.parse(written).isInOpenRegistry());
+    void anImageIsPublicOnlyInAnOpenRegistryAndWithoutALogin(String written, boolean isOpen) {
+        assertEquals(isOpen, ImageReference.parse(written).isPublic(false));
+        assertEquals(false, ImageReference.parse(written).isPublic(true));
     }
 
     @ParameterizedTest
