@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.node.config.PeerName;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * What the owner of a node calls its peers. A name that a second identity claims is ambiguous until the owner decides: the claimant may
  * be an impostor, or the same person after its computer was stolen. For use by several threads.
  *
- * <p>The file has the lines {@code ID NAME}, {@code suggested ID NAME}, {@code claimed ID NAME} and {@code rejected ID NAME}, with short ids.
+ * <p>Each line of the file is {@code ID NAME} with a short id, after the prefix of its {@link Kind}.
  */
 public final class PeerNames {
     /** Beyond so many names no suggestion is taken, since identities cost nothing. */
@@ -45,7 +47,9 @@ public final class PeerNames {
         /** It has the name for as long as it calls itself so. */
         SUGGESTED("suggested "),
         CLAIMED("claimed "),
-        REJECTED("rejected ");
+        REJECTED("rejected "),
+        /** It had the name, and a script of the owner may still mean it by that. */
+        FORMER("former ");
 
         private final String prefix;
 
@@ -63,6 +67,9 @@ public final class PeerNames {
     private final Path file;
     private Map<String, Line> lines = new TreeMap<>();
 
+    /** By name, its first holder since the owner has last decided on it. */
+    private final Map<String, Line> former = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
     PeerNames(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
@@ -75,7 +82,12 @@ public final class PeerNames {
             if (text.startsWith(kind.prefix)) {
                 String[] parts = text.substring(kind.prefix.length()).split("\\s+", 2);
                 if (parts.length == 2 && ShortPeerId.isWellFormed(parts[0])) {
-                    lines.put(parts[0], new Line(kind, parts[0], parts[1]));
+                    Line line = new Line(kind, parts[0], parts[1]);
+                    if (kind == Kind.FORMER) {
+                        former.put(line.name, line);
+                    } else {
+                        lines.put(line.id, line);
+                    }
                 }
             }
         }
@@ -116,7 +128,7 @@ public final class PeerNames {
     /**
      * The short id of the peer that a command means by a name.
      *
-     * @throws NodeRefusedException if several identities claim it
+     * @throws NodeRefusedException if several identities claim it, or it has passed from one to another
      */
     public synchronized Optional<String> idOf(String name) {
         ambiguity(name).ifPresent(why -> {
@@ -165,11 +177,15 @@ public final class PeerNames {
                 : Stream.concat(holders(name).stream(), claimants.stream()).toList();
     }
 
-    /** Why no command takes a name, if several identities claim it. */
+    /** Why no command takes a name. */
     synchronized Optional<String> ambiguity(String name) {
         List<String> ids = contenders(name);
         if (ids.size() < 2) {
-            return Optional.empty();
+            Line first = former.get(name);
+            return holderOf(name)
+                    .filter(holder -> first != null && !first.id.equals(holder))
+                    .map(holder -> "the name \"" + name + "\" has passed from " + requireNonNull(first).id + " to " + holder
+                            + ". If you mean its new holder, run \"omerta node name " + holder + "=" + name + "\"");
         }
         return Optional.of("several identities claim the name \"" + name + "\": " + ids.get(0)
                 + (holders(name).size() == 1 ? " (had it first), " : ", ")
@@ -213,7 +229,8 @@ public final class PeerNames {
         } else {
             next.put(id, new Line(Kind.GIVEN, id, name));
         }
-        save(next);
+        save(next, former.values().stream().filter(line -> !line.name.equalsIgnoreCase(name)));
+        former.remove(name);
     }
 
     /**
@@ -237,12 +254,21 @@ public final class PeerNames {
         long others = Stream.concat(holders(name).stream(), ids(Kind.CLAIMED, name).stream())
                 .filter(other -> !other.equals(id))
                 .count();
-        boolean hasRoom = !name.isEmpty() && (others == 0 ? held().count() < NAMES_MAX : others < CONTENDERS_MAX);
+        noteLeaving(id);
+        boolean hasRoom =
+                !name.isEmpty() && (others == 0 ? held().count() + former.size() < NAMES_MAX : others < CONTENDERS_MAX);
         set(id, hasRoom ? new Line(others == 0 ? Kind.SUGGESTED : Kind.CLAIMED, id, name) : null);
         return hasRoom && others == 0;
     }
 
-    /** Takes away a peer's name or claim. */
+    private void noteLeaving(String id) {
+        String name = ofShortId(id);
+        if (!name.isEmpty()) {
+            former.putIfAbsent(name, new Line(Kind.FORMER, id, name));
+        }
+    }
+
+    /** Takes away a name or claim by which no command has meant a peer. */
     synchronized void forget(String id) {
         set(id, null);
     }
@@ -256,7 +282,10 @@ public final class PeerNames {
     synchronized void settle(Set<String> listed, Set<String> expelled, boolean revokes) {
         claims().forEach((id, name) -> {
             if (listed.contains(id)) {
-                holders(name).stream().filter(expelled::contains).forEach(this::forget);
+                holders(name).stream().filter(expelled::contains).forEach(holder -> {
+                    noteLeaving(holder);
+                    forget(holder);
+                });
             } else if (revokes || expelled.contains(id)) {
                 forget(id);
             }
@@ -270,15 +299,15 @@ public final class PeerNames {
             if (line != null && line.kind == Kind.CLAIMED) {
                 lines = next; // the name is ambiguous even if the disk is full
             }
-            save(next);
+            save(next, former.values().stream());
         }
     }
 
-    private void save(Map<String, Line> next) {
+    private void save(Map<String, Line> next, Stream<Line> left) {
         try {
             DurableFile.write(
                     file,
-                    next.values().stream()
+                    Stream.concat(next.values().stream(), left)
                             .map(line -> line.kind.prefix + line.id + " " + line.name)
                             .toList());
         } catch (IOException e) {

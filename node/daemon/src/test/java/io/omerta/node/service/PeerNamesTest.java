@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,7 +90,39 @@ class PeerNamesTest {
         assertFalse(names().adopt(peer(2), "lab"));
         names().settle(Set.of(id(2)), Set.of(id(1)), false);
         assertTrue(names().adopt(peer(2), "lab"));
+        assertMeansTheSecondOnlyIfTheOwnerSaysSo();
+    }
+
+    @Test
+    void aNameThatItsHolderHasLeftTakesNoPaymentToTheNextHolder() {
+        names().adopt(peer(1), "lab");
+        names().adopt(peer(1), "cellar");
+        assertEquals(Optional.empty(), names().idOf("lab"));
+        assertTrue(names().adopt(peer(1), "lab"));
+        assertEquals(Optional.of(id(1)), names().idOf("lab"));
+
+        names().adopt(peer(1), "cellar");
+        assertTrue(names().adopt(peer(2), "lab"));
+        assertMeansTheSecondOnlyIfTheOwnerSaysSo();
+    }
+
+    private void assertMeansTheSecondOnlyIfTheOwnerSaysSo() {
+        assertEquals(List.of(), names().warnings());
+        assertEquals(
+                "the name \"lab\" has passed from %s to %s. If you mean its new holder, run \"omerta node name %2$s=lab\""
+                        .formatted(id(1), id(2)),
+                assertThrows(NodeRefusedException.class, () -> names().idOf("lab")).getMessage());
+        names().put(id(2), "lab");
         assertEquals(Optional.of(id(2)), names().idOf("lab"));
+    }
+
+    @Test
+    void aLongRowOfNewNamesIsBounded() throws IOException {
+        Files.write(
+                folder.resolve("names"),
+                IntStream.range(1, 4_096).mapToObj(i -> "former " + id(1) + " lab" + i).toList());
+        assertTrue(names().adopt(peer(1), "attic"));
+        assertFalse(names().adopt(peer(1), "cellar"));
     }
 
     @Test
