@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * commits have certainly reached the disk.
  */
 public final class DiskStore implements Store, AutoCloseable {
-    static final long FORMAT = 1;
+    /** Format 2 adds the sum of the income that is not firm. A program of format 1 would let it go stale. */
+    static final long FORMAT = 2;
 
     private static final String FOLDER = "history";
     static final String MARK = "journal.history";
@@ -51,7 +52,7 @@ public final class DiskStore implements Store, AutoCloseable {
         byte[] format = database.get(Keys.FORMAT);
         byte[] count = database.get(Keys.COMMITS);
         this.commits = count == null ? 0 : Keys.number(count);
-        if (format == null) {
+        if (format == null || Keys.number(format) < FORMAT) {
             descriptions.put(Keys.FORMAT, Keys.bytes(FORMAT));
         } else if (Keys.number(format) != FORMAT) {
             throw JournalException.ofHistory(

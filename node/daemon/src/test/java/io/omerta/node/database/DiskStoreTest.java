@@ -1,5 +1,6 @@
 package io.omerta.node.database;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -233,6 +234,19 @@ class DiskStoreTest {
                 JournalException.class, () -> new Database(folder.resolve("absent/history"), Database.Mode.WRITE));
 
         assertFalse(refusal instanceof DamagedHistoryException, refusal.getMessage());
+    }
+
+    @Test
+    void anEarlierFormatIsRaisedWithTheFirstChange() {
+        fill(1);
+        try (DiskStore store = DiskStore.open(folder)) {
+            store.write(new Changes().put(Keys.FORMAT, Keys.bytes(1)));
+        }
+        try (DiskStore store = DiskStore.open(folder)) {
+            assertEquals(List.of(0L), rows(store));
+            store.commit();
+            assertArrayEquals(Keys.bytes(2), store.database().get(Keys.FORMAT));
+        }
     }
 
     @Test

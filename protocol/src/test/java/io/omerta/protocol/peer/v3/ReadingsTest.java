@@ -15,6 +15,8 @@ import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
+import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +83,45 @@ class ReadingsTest {
         town.get(0).order(new LedgerCommand.Abstain(Set.of()));
         town.run(HOUR);
         assertEquals(BALANCE + 320, account(payee).firmMicros());
+    }
+
+    @Test
+    void incomeThatRelease05StoredAsNotFirmStaysSoUntilItIsFirm() {
+        List<Store> stores = new ArrayList<>();
+        Town town = Town.empty(3, () -> {
+            stores.add(new ByteStore(new ByteStore.Use()));
+            return stores.get(stores.size() - 1);
+        });
+        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, 3)));
+        town.get(0).order(new LedgerCommand.Abstain(Set.of(Role.WITNESS)));
+        town.run(MINUTE);
+        Resident payee = town.get(2);
+        Runnable batch = () -> {
+            for (int i = 0; i < 70; i++) {
+                town.get(1).pay(payee, 1);
+                town.run(1);
+            }
+        };
+        batch.run();
+
+        // That release had no sum, and listed such income with the open transfers.
+        Store store = stores.get(2);
+        Map<Hash, Long> unfirm = store.summary("account.unfirm", Codec.HASH, Codec.LONG);
+        assertFalse(unfirm.isEmpty());
+        unfirm.keySet().forEach(id -> store.summary("account.open", Codec.HASH, Codec.FLAG)
+                .put(id, true));
+        unfirm.clear();
+        store.summary("account.unfirm_total", Codec.TEXT, Codec.LONG).clear();
+        payee.restart();
+
+        assertEquals(BALANCE, account(payee).firmMicros());
+        batch.run();
+        assertEquals(BALANCE + 140, account(payee).freeMicros());
+        assertEquals(BALANCE, account(payee).firmMicros());
+        town.get(0).order(new LedgerCommand.Abstain(Set.of()));
+        town.run(HOUR);
+        assertEquals(BALANCE + 140, account(payee).firmMicros());
     }
 
     @Test
