@@ -14,8 +14,7 @@ await tell([ann, bob, eve], async () => {
     const both = await Promise.all([ann.omerta('open'), ann.omerta('open')]);
     assert.match(both[0], ADDRESS);
     assert.equal(ADDRESS.exec(both[0])?.[0], ADDRESS.exec(both[1])?.[0]);
-    assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/'])).text, /Earned/);
-    assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/metrics'])).text, /omerta_price_factor/);
+    assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/'])).text, /only to its owner/);
   });
 
   const {invite} = await ann.admin({command: 'invite'});
@@ -61,13 +60,13 @@ await tell([ann, bob, eve], async () => {
     await sees(page, '1 other computer online');
   });
 
-  await step('a key closes the status page, and the secret of an earlier process is stale', async () => {
+  await step('a key opens the status page, and the secret of an earlier process is stale', async () => {
     const before = await ann.access();
     await ann.omerta('node', 'stop');
-    fs.appendFileSync(ann.config, 'admin: {status_page: false}\n');
+    fs.appendFileSync(ann.config, 'admin: {status_page: true}\n');
     const page = await ann.open();
     await sees(page, 'Offered to members');
-    assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/'])).text, /only to its owner/);
+    assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/'])).text, /Earned/);
     await page.goto('about:blank');
     await page.goto(`${ADDRESS.exec(await ann.omerta('open'))?.[0].split('#')[0]}#secret=${before.secret}`);
     await sees(page, 'no longer connected');

@@ -111,7 +111,8 @@ class PeerNamesTest {
         assertEquals(
                 "the name \"lab\" has passed from %s to %s. If you mean its new holder, run \"omerta node name %2$s=lab\""
                         .formatted(id(1), id(2)),
-                assertThrows(NodeRefusedException.class, () -> names().idOf("lab")).getMessage());
+                assertThrows(NodeRefusedException.class, () -> names().idOf("lab"))
+                        .getMessage());
         names().put(id(2), "lab");
         assertEquals(Optional.of(id(2)), names().idOf("lab"));
     }
@@ -120,7 +121,9 @@ class PeerNamesTest {
     void aLongRowOfNewNamesIsBounded() throws IOException {
         Files.write(
                 folder.resolve("names"),
-                IntStream.range(1, 4_096).mapToObj(i -> "former " + id(1) + " lab" + i).toList());
+                IntStream.range(1, 4_096)
+                        .mapToObj(i -> "former " + id(1) + " lab" + i)
+                        .toList());
         assertTrue(names().adopt(peer(1), "attic"));
         assertFalse(names().adopt(peer(1), "cellar"));
     }

@@ -47,6 +47,7 @@ class StatusPageIT {
             String metrics = get(port, "metrics");
             assertTrue(metrics.contains("omerta_peers_connected"), metrics);
             assertEquals(isOpened, metrics.contains("omerta_price_factor"), metrics);
+            assertEquals(isOpened, metrics.contains("omerta_in_debt"), metrics);
         }
     }
 
