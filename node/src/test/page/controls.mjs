@@ -162,10 +162,10 @@ await tell([ann, bob], async () => {
     await second.continue();
     await sees(annPage, /^Paid\.$/);
     await sees(annPage, /^−12\.345$/);
-    const third = await paySlowly('5000,5');
+    const third = await paySlowly('5000,5001');
     await annPage.keyboard.press('Escape');
     await third.continue();
-    await sees(annPage, /Payment of 5000.5 to bob: This computer can spend/);
+    await sees(annPage, /Payment of 5000.5001 to bob: This computer can spend/);
     assert.equal(await annPage.locator('#said').innerText(), '');
     await annPage.unrouteAll({behavior: 'wait'});
     await look(annPage, 'money-late-answers');

@@ -99,6 +99,9 @@ export async function found(ann, bob) {
     await look(bobPage, 'home-name-taken');
     await look(annPage, 'home-name-claimed');
     await press(bobPage, 'Choose a name');
+    await bobPage.locator('#new-name').fill('ANN');
+    await press(bobPage, 'Use this name');
+    await problemAt(bobPage, 'name', /Another computer is called "ANN"/);
     await bobPage.locator('#new-name').fill('b o b');
     await press(bobPage, 'Use this name');
     await problemAt(bobPage, 'name', /up to 40 letters/);

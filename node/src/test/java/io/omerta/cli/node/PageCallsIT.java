@@ -114,6 +114,7 @@ class PageCallsIT {
         rename("bob", "lab");
         awaitName("ann", "bob", "lab");
         assertTrue(send("rename", Map.of("name", "Lab")).get().contains("another computer is called"));
+        assertTrue(send("rename", Map.of("name", "none")).get().contains("write a name"));
         network.stop("bob");
         network.join("eve", "ann");
         rename("eve", "lab");

@@ -146,13 +146,17 @@ public final class OwnerPage implements Closeable {
     }
 
     private JsonNode rename(String name) {
-        if (name.isEmpty()) {
+        if (name.isEmpty() || name.equals("none")) {
             return PageServer.problem("name", "write a name, such as ann or lab-2");
         }
         String self = ask(command("status")).path("short_id").asText();
+        // On a newcomer's own node, the member that had its name first only claims it.
+        JsonNode claims = ask(command("owner")).path("claims");
         for (JsonNode member : ask(command("members")).path("members")) {
-            if (member.path("name").asText().equalsIgnoreCase(name)
-                    && !member.path("short_id").asText().equals(self)
+            String id = member.path("short_id").asText();
+            String claim = member.path("listed").asBoolean() ? claims.path(id).asText() : "";
+            if ((member.path("name").asText().equalsIgnoreCase(name) || claim.equalsIgnoreCase(name))
+                    && !id.equals(self)
                     && !member.path("expelled").asBoolean()) {
                 return PageServer.problem("name", "another computer is called \"" + name + "\"; choose another name");
             }

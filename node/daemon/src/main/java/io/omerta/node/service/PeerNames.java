@@ -184,8 +184,9 @@ public final class PeerNames {
             Line first = former.get(name);
             return holderOf(name)
                     .filter(holder -> first != null && !first.id.equals(holder))
-                    .map(holder -> "the name \"" + name + "\" has passed from " + requireNonNull(first).id + " to " + holder
-                            + ". If you mean its new holder, run \"omerta node name " + holder + "=" + name + "\"");
+                    .map(holder -> "the name \"" + name + "\" has passed from " + requireNonNull(first).id + " to "
+                            + holder + ". If you mean its new holder, run \"omerta node name " + holder + "=" + name
+                            + "\"");
         }
         return Optional.of("several identities claim the name \"" + name + "\": " + ids.get(0)
                 + (holders(name).size() == 1 ? " (had it first), " : ", ")

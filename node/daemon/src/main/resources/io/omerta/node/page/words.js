@@ -28,7 +28,7 @@ export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : '
 export const credits = amount => amount.replace(/^([+-]?(?:0\.0*\d{1,2}|\d+\.\d{1,2}))\d*$/, '$1').replace(/\.0+$|(\.\d*[1-9])0+$/, '$1');
 
 /** The rule for every typed number: a comma is a decimal point, unless it may separate thousands, as in "1,024". @param {string} typed */
-export const decimal = typed => typed.trim().replace(/^(?![1-9]\d*,\d{3})(\d+),(?=\d[^,.]*$)/, '$1.');
+export const decimal = typed => typed.trim().replace(/^(?![1-9]\d*,\d{3}(?!\d))(\d+),(?=\d[^,.]*$)/, '$1.');
 
 /** @param {number} seconds */
 export function duration(seconds) {
