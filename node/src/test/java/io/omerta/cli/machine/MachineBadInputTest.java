@@ -332,7 +332,7 @@ class MachineBadInputTest {
         Path image = folder.resolve("sector.qcow2");
         assertTrue(Guests.succeeds(
                 "qemu-img", "convert", "-O", "qcow2", Files.write(folder.resolve("sector"), disk.array()), image));
-        output(consumer, "machine image add sector --cloud " + image);
+        output(consumer, "machine image add sector --cache --cloud " + image);
         Transcript request = Transcript.ofFiles();
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
                 () -> run(request, consumer, "machine request --image sector"),
