@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 enum Shape {
     FLAG("true or false", JsonNode::isBoolean),
     INT("an integer of 32 bits", value -> value.isIntegralNumber() && value.canConvertToInt()),
-    LONG("an integer", value -> value.isIntegralNumber() && value.canConvertToLong()),
+    LONG("an integer of 64 bits", value -> value.isIntegralNumber() && value.canConvertToLong()),
     NUMBER("a number", JsonNode::isNumber),
     TEXT("a string", JsonNode::isTextual),
     BYTES("a string in Base64", JsonNode::isTextual),

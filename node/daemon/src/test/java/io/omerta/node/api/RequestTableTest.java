@@ -95,6 +95,9 @@ class RequestTableTest {
         assertTrue(refusal("{'command': 'exec', 'id': 'ab', 'line': 'cat', 'input': '?'}")
                 .startsWith("\"input\" cannot be read"));
         assertTrue(refusal("{'command': 'status', 'api': '1'}").startsWith("\"api\""));
+        assertEquals(
+                "\"seconds\" must be an integer of 64 bits, not 9223372036854775808",
+                refusal("{'command': 'extend', 'id': 'ab', 'seconds': 9223372036854775808}"));
         assertTrue(refusal("[]").contains("\"command\""));
     }
 
