@@ -40,7 +40,8 @@ final class MachineOffersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode offers = desk.ask(new VmRequests.Offers(null)).path("offers");
+        JsonNode answer = desk.ask(new VmRequests.Offers(null));
+        JsonNode offers = answer.path("offers");
         if (json) {
             terminal.out().println(offers.toPrettyString());
         } else if (offers.isEmpty()) {
@@ -95,6 +96,9 @@ final class MachineOffersCommand implements Callable<Integer> {
                                     + offer.path("rank_reason").asText() + "; "
                                     + offer.path("pricing").asText()));
             printComplaints(offers, names);
+        }
+        if (answer.has("advice")) {
+            terminal.err().println(answer.get("advice").asText());
         }
         return CliExit.HELD.code();
     }

@@ -1,12 +1,14 @@
 package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
 import io.omerta.node.machine.Guests;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
@@ -45,15 +47,30 @@ class ExpelledProviderIT {
             network.start("ann");
             network.join("bob", "ann");
 
+            String advice = "omerta node admit " + network.shortId("bob");
             network.await("bob is told why", () -> network.machine("bob", "request", "--time", "8h")
                     .err()
-                    .contains("omerta node admit " + network.shortId("bob")));
+                    .contains(advice));
+            network.machine("bob", "request", "--from", "ann").refused(advice);
+            assertTrue(network.machine("bob", "offers").err().contains(advice));
+            JsonNode job = DeskClient.command("job_submit")
+                    .put("line", "true")
+                    .put("count", 1)
+                    .put("machines", 1)
+                    .put("tries", 1)
+                    .set("machine", Binding.write(Wish.of("small").request()));
+            assertTrue(assertThrows(
+                            RentException.class,
+                            () -> DeskClient.ask(network.folder("bob").machineSocket(), job))
+                    .getMessage()
+                    .contains(advice));
             assertEquals(
                     "no reachable peer offers VMs",
                     network.machine("bob", "offers").succeeded().strip());
 
             network.admit("ann", "bob");
             assertTrue(network.machine("bob", "offers").succeeded().contains("free lease"));
+            assertEquals("", network.machine("bob", "offers").err());
             assertTrue(network.machine("bob", "offers", "--json").succeeded().contains("\"seconds_max\" : 18000"));
         }
     }

@@ -122,11 +122,11 @@ final class DeskCommands {
     }
 
     private Rented find(String id) {
-        return tenant.rentals().find(id.toLowerCase(Locale.ROOT));
+        return tenant.rentals().find(id);
     }
 
     private Tenancy tenancy(String id) {
-        return tenant.rentals().tenancy(id.toLowerCase(Locale.ROOT));
+        return tenant.rentals().tenancy(id);
     }
 
     private ObjectNode forward(VmRequests.Forward request) throws IOException {
@@ -215,6 +215,7 @@ final class DeskCommands {
         if (wish != null) {
             answer.put("micros_per_hour_max", Offer.dearest(wanted, all, tenant.ownPrice()));
         }
+        tenant.admissionAdvice().ifPresent(advice -> answer.put("advice", advice));
         ArrayNode offers = answer.putArray("offers");
         List<RankedOffer> ranked = RankedOffer.of(all, wanted, tenant);
         for (Offer offer : all) {

@@ -148,7 +148,7 @@ final class SwarmCommands {
             long suiting =
                     offers.stream().filter(offer -> offer.wouldSuit(bounded)).count();
             if (suiting == 0) {
-                throw new RentException(
+                throw tenant.noOffer(
                         Offer.noneSuits(offers, named, tenant.ownPrice()).getMessage() + hint);
             }
             if (suiting == 1 && order.policy().verify() > 0) {

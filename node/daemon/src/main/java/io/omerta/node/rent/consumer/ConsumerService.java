@@ -2,6 +2,7 @@ package io.omerta.node.rent.consumer;
 
 import io.omerta.node.egress.ConsumerNetwork;
 import io.omerta.node.egress.EgressRules;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.ProgressListener;
@@ -144,9 +145,18 @@ public final class ConsumerService implements AutoCloseable {
         return offers;
     }
 
-    /** Whether the latest {@link #offers} lack one because this node is not on the member list. */
-    boolean lacksAdmission() {
-        return lacksAdmission;
+    /** What to do if the latest {@link #offers} lack one because this node is not on the member list. */
+    public Optional<String> admissionAdvice() {
+        return lacksAdmission
+                ? Optional.of("free VMs are lent only to admitted members; ask the steward to run \"omerta node admit "
+                        + ShortPeerId.of(ports.self()).hex() + "\"")
+                : Optional.empty();
+    }
+
+    /** Refuses a wish for lack of an offer, with the {@link #admissionAdvice}. */
+    public RentException noOffer(String why) {
+        return new RentException(
+                admissionAdvice().map(advice -> why + "\n" + advice).orElse(why));
     }
 
     /** The peers that can be reached, without this node. */

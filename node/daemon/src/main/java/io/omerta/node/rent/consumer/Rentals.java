@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -300,7 +301,7 @@ public final class Rentals {
      */
     public Rented find(String id) {
         List<Rented> meant = list().stream()
-                .filter(rented -> !id.isEmpty() && rented.session().toHex().startsWith(id))
+                .filter(rented -> !id.isEmpty() && rented.session().toHex().startsWith(id.toLowerCase(Locale.ROOT)))
                 .toList();
         if (meant.size() != 1) {
             throw new RentException(

@@ -86,12 +86,8 @@ public final class RentingSteps {
                 .filter(ranked -> ranked.offer().suits(bounded))
                 .toList();
         if (suiting.isEmpty()) {
-            RentException none = Offer.noneSuits(offers, wish, tenant.ownPrice());
-            throw tenant.lacksAdmission()
-                    ? new RentException(none.getMessage()
-                            + "\nfree VMs are lent only to admitted members; ask the steward to run \"omerta node admit "
-                            + ShortPeerId.of(ports.self()).hex() + "\"")
-                    : none;
+            throw tenant.noOffer(
+                    "" + Offer.noneSuits(offers, wish, tenant.ownPrice()).getMessage());
         }
         int number = tenant.rentals()
                 .networks()

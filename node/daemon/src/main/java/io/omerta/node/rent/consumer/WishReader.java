@@ -104,7 +104,7 @@ public final class WishReader {
                         || ShortPeerId.of(peer).hex().startsWith(text))
                 .toList();
         if (text.isEmpty() || meant.size() != 1) {
-            throw new RentException(whyNoProvider(nameOrId, text, meant.size())
+            throw tenant.noOffer(whyNoProvider(nameOrId, text, meant.size())
                     + "; \"omerta machine offers\" shows the providers with their names and ids");
         }
         return meant.get(0);

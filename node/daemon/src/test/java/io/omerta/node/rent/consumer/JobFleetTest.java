@@ -108,6 +108,17 @@ class JobFleetTest {
         }
     }
 
+    @Test
+    void aVmIsFoundByTheStartOfItsIdInCapitals(@TempDir Path folder) throws IOException {
+        Hash session = Hash.ofHex("ab".repeat(32));
+        new Rented(session, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, System.currentTimeMillis(), "")
+                .write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, new Payment.Standing(Payment.Stage.SETTLING, "", 0))) {
+            assertEquals(session, tenant.rentals().find("ABAB").session());
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 1", "60, 0"})
     void releasingASilentVmDoesNotProveItsProvider(long silentSeconds, long completed, @TempDir Path folder)
