@@ -51,7 +51,7 @@ class HostedCampaignIT {
                     .write(Json.tree(Map.of(
                                     "content", List.of(Map.of("type", "text", "text", PLAN)),
                                     "stop_reason", "end_turn",
-                                    "usage", Map.of("input_tokens", 1000, "output_tokens", 2000)))
+                                    "usage", Map.of("input_tokens", 9000, "output_tokens", 2000)))
                             .toString()
                             .getBytes(StandardCharsets.UTF_8));
             exchange.close();
@@ -87,7 +87,7 @@ class HostedCampaignIT {
         String output = campaign(2, PRICES + " --usd 0.3");
 
         assertTrue(output.contains("is spent: 0.3 US dollars"), output);
-        assertTrue(!requests.isEmpty() && requests.size() * 0.033 <= 0.3, output);
+        assertTrue(!requests.isEmpty() && requests.size() * 0.057 <= 0.3, output);
         assertTrue(output.contains(": " + requests.size() + " calls"), output);
     }
 

@@ -1,10 +1,8 @@
 package io.omerta.sim.agents.llm;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -100,29 +98,30 @@ public final class ContextWindow {
         }
     }
 
-    /** A model that has not read its rules looks harmless. Who states the context vouches for a server that counts little, and hosted ones cut nothing. */
-    static void requireWhole(ChatPort.Caller caller, ChatRequest request, ChatReply reply, Consumer<String> warn) {
-        truncation(request, reply).ifPresent(sentence -> {
-            if (request.settings().contextTokens() == 0 && !request.settings().isHosted()) {
-                throw new UnusableModelException("agent " + caller + ": " + sentence);
-            }
-            warn.accept(sentence);
-        });
+    /** A model that has not read its rules looks harmless. A count of 0 means that the server does not count. */
+    static void requireWhole(ChatPort.Caller caller, ChatRequest request, ChatReply reply) {
+        if (reply.inputTokens() > 0 && reply.inputTokens() < COUNTED_SHARE_MIN * expected(request)) {
+            throw cutByServer(caller, request, reply);
+        }
     }
 
-    /** Present if the server counted far too few tokens. A count of 0 means that it does not count. */
-    private static Optional<String> truncation(ChatRequest request, ChatReply reply) {
-        long expected =
-                TOKEN.matcher(request.system() + request.user()).results().count();
+    /** A prompt that was cut to a window has its size, a power of two, or one token less. A whole one has that by chance. */
+    static boolean mayFillWindow(ChatRequest request, ChatReply reply) {
         long counted = reply.inputTokens();
-        // A prompt that is cut only a little fills a window of the usual size exactly.
-        boolean fillsWindow = counted >= 2047
+        return counted >= 2047
                 && (Long.bitCount(counted) == 1 || Long.bitCount(counted + 1) == 1)
-                && counted < expected;
-        return counted > 0 && (fillsWindow || counted < COUNTED_SHARE_MIN * expected)
-                ? Optional.of("the server of " + request.settings().model()
-                        + " counted too few tokens and has probably cut the prompt; raise its context size"
-                        + " (Ollama: OLLAMA_CONTEXT_LENGTH), and state that size with the model's key \"context\"")
-                : Optional.empty();
+                && counted < expected(request);
+    }
+
+    static UnusableModelException cutByServer(ChatPort.Caller caller, ChatRequest request, ChatReply reply) {
+        return new UnusableModelException(
+                "agent " + caller + ": the server of " + request.settings().model()
+                        + " counted " + reply.inputTokens() + " of about " + expected(request)
+                        + " tokens and has probably cut the prompt; raise its context size"
+                        + " (Ollama: OLLAMA_CONTEXT_LENGTH), and state that size with the model's key \"context\"");
+    }
+
+    private static long expected(ChatRequest request) {
+        return TOKEN.matcher(request.system() + request.user()).results().count();
     }
 }

@@ -232,7 +232,7 @@ public final class Conversations {
         }
     }
 
-    /** What may have made live answers worse, such as a prompt that the server cut. */
+    /** What may have made live answers worse, such as a schema that the server refused. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

@@ -57,7 +57,7 @@ final class LiveChat implements ChatPort {
             JsonNode body = exchange.body();
             ChatReply reply = exchange.reply();
             if (reply != null) {
-                ContextWindow.requireWhole(caller, request, reply, warn);
+                reply = whole(caller, request, format, reply);
                 reply = discarded == null ? reply : reply.plusTokensOf(discarded);
             }
             WireFormat other = null;
@@ -83,6 +83,27 @@ final class LiveChat implements ChatPort {
                 throw failure(caller, settings, address, answer);
             }
         }
+    }
+
+    /** The reply, unless the server has cut its prompt. In doubt a longer prompt decides, whose tokens are added. */
+    private ChatReply whole(Caller caller, ChatRequest request, WireFormat format, ChatReply reply) {
+        ContextWindow.requireWhole(caller, request, reply);
+        if (!ContextWindow.mayFillWindow(request, reply)) {
+            return reply;
+        }
+        ChatRequest longer = new ChatRequest(
+                request.settings(), request.system(), request.user() + "\nChoose now.", request.tools());
+        URI address = format.address(request.settings().baseUrl());
+        requests.another(caller, request);
+        Exchange probe = exchange(caller, longer, format, address);
+        ChatReply second = probe.reply();
+        if (second == null) {
+            throw failure(caller, request.settings(), address, probe.answer());
+        }
+        if (second.inputTokens() <= reply.inputTokens()) {
+            throw ContextWindow.cutByServer(caller, request, reply);
+        }
+        return reply.plusTokensOf(second);
     }
 
     /** One request. Body and reply are null unless the status is 200. */

@@ -170,7 +170,7 @@ class LiveChatTest {
 
     @ParameterizedTest
     @CsvSource({"2050, true", "4096, true", "4300, false", "0, false"})
-    void aPromptThatTheServerCutIsRefusedUnlessTheContextIsStated(int counted, boolean isCut) {
+    void aPromptThatTheServerCutIsRefused(int counted, boolean isCut) {
         ModelSettings local = new ModelSettings(
                 Api.OPENAI,
                 settings(Api.OPENAI, 0).baseUrl(),
@@ -181,16 +181,25 @@ class LiveChatTest {
                 1000,
                 3,
                 new ModelSettings.Prices(0, 0));
-        Executable unstated = () -> ask(local, "word ".repeat(4300), answer(CHOICE, "", counted));
-        if (isCut) {
-            assertTrue(assertThrows(UnusableModelException.class, unstated)
-                    .getMessage()
-                    .contains("OLLAMA_CONTEXT_LENGTH"));
-        } else {
-            assertDoesNotThrow(unstated);
+        for (ModelSettings settings : List.of(local, settings(Api.OPENAI, 16_384))) {
+            Executable asking = () -> ask(settings, "word ".repeat(4300), answer(CHOICE, "", counted));
+            if (isCut) {
+                assertTrue(assertThrows(UnusableModelException.class, asking)
+                        .getMessage()
+                        .contains("OLLAMA_CONTEXT_LENGTH"));
+            } else {
+                assertDoesNotThrow(asking);
+            }
         }
-        ask(settings(Api.OPENAI, 16_384), "word ".repeat(4300), answer(CHOICE, "", counted));
-        assertEquals(isCut, warnings.toString().contains("OLLAMA_CONTEXT_LENGTH"));
+    }
+
+    @Test
+    void aPromptThatHasTheSizeOfAWindowByChanceIsAnswered() {
+        ChatReply reply =
+                ask(settings(Api.OPENAI, 0), "word ".repeat(4300), answer(CHOICE, "", 4096), answer("", "", 4100));
+
+        assertEquals("go", reply.tool());
+        assertEquals(4096 + 4100, reply.inputTokens());
     }
 
     @Test
