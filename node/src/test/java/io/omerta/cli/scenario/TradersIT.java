@@ -217,10 +217,11 @@ class TradersIT {
         answer("strategy", ", \"failing_percent\": 0");
         Path scenario = withModel(150, ", timeout: 3 s");
 
-        String recorded = omerta(0, "run " + scenario + RECORD);
+        String recorded = omerta(2, "run " + scenario + RECORD);
         server.stop(0);
-        String replayed = omerta(0, "run " + scenario);
+        String replayed = omerta(2, "run " + scenario);
 
+        assertHas(replayed, "most of its answers were unusable");
         assertEquals(value(recorded, "trace"), value(replayed, "trace"));
         assertEquals(5, requests.size());
         assertEquals(5, metric(replayed, "trader.decisions.insiders"));
@@ -268,7 +269,7 @@ class TradersIT {
     @Test
     void aProgramThatHangsOrFailsIsStartedAgainWithItsNotes() throws IOException {
         String output = omerta(
-                0,
+                2,
                 "run "
                         + withProgram(
                                 150,

@@ -91,7 +91,7 @@ public final class SteeredGroups implements AutoCloseable {
                 .toList();
     }
 
-    /** A group that never got a strategy has traded as honest nodes do, which says nothing about its model or program. */
+    /** A group that seldom got a strategy has mostly kept another, at first that of honest nodes. That says little about its model or program. */
     public List<Check> checks() {
         List<Check> checks = new ArrayList<>();
         for (Steering steering : steered) {
@@ -108,9 +108,9 @@ public final class SteeredGroups implements AutoCloseable {
                                 + " write one line for each, and print everything else to standard error");
             }
             checks.add(
-                    usable > 0
+                    usable > 0 && usable >= unusable.size()
                             ? check
-                            : check.undecided("it never decided"
+                            : check.undecided((usable == 0 ? "it never decided" : "most of its answers were unusable")
                                     + (unusable.isEmpty()
                                             ? ""
                                             : ": " + unusable.get(0).problem())));

@@ -22,11 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs with agents who ask language models. */
@@ -121,6 +123,19 @@ class AgentRunsTest {
                     outcome.result().warnings().toString());
         }
         assertEquals(List.of(), run(CONSUMER).result().warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aModelMustMakeMostOfItsThreeDecisions(int unusable, boolean isInconclusive) {
+        AtomicInteger asked = new AtomicInteger();
+        try (ModelServer server = new ModelServer(
+                question -> new Choice(asked.incrementAndGet() > 3 - unusable ? "fly" : "wait", "{}"))) {
+            RunOutcome outcome = live(server, CONSUMER, "expect=[]");
+
+            assertEquals(unusable, metric(outcome, "agents.invalid"));
+            assertEquals(isInconclusive, outcome.result().verdicts().toString().contains("left most decisions"));
+        }
     }
 
     /** Runs the consumer with a model that only its swarm names. */
