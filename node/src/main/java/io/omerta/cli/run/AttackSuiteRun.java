@@ -73,14 +73,14 @@ final class AttackSuiteRun {
     /** Tries mutants on the attacks, in place of reporting these. */
     CliExit mutate(MutatedSuiteRun mutation) throws IOException {
         List<Entry> entries = current(load());
-        entries.forEach(entry -> series.check(entry.scenario()));
+        series.check(items(entries));
         return mutation.call(AttackFolder.suite(folder, entries), items(entries));
     }
 
     CliExit call() throws IOException {
         List<Entry> all = load();
         List<Entry> entries = current(all);
-        entries.forEach(entry -> series.check(entry.scenario()));
+        series.check(items(entries));
         AttackRecord before = baseline == null ? null : AttackRecord.read(baseline);
         if (baseline != null && before != null) {
             BaselineComparison.requireCommon(

@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.load.LostChanges;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.model.Variant;
@@ -20,7 +21,9 @@ import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,21 +48,33 @@ record ScenarioSeries(
     record Ended(List<Member> members, Totals totals) {}
 
     /**
-     * Has to be asked of each before it is run.
+     * Has to be asked before any is run.
      *
-     * @throws io.omerta.scenarios.model.InvalidInputException with what would end its run
+     * @throws InvalidInputException with what would end a run, or if a value of the command line counts in none
      */
-    void check(Scenario scenario) {
-        EarlyRefusal.check(scenario);
-        for (String override : overrides) {
-            String key = override.substring(0, override.indexOf('='));
-            List<String> own = scenario.variants().stream()
-                    .filter(variant -> variant.overridden().contains(key))
-                    .map(Variant::name)
-                    .toList();
-            if (!own.isEmpty()) {
-                Warning warning = new Warning(
-                        WarningId.OVERRIDDEN_CHANGE, scenario.name() + ": " + LostChanges.ofVariants(key, own));
+    void check(List<Item> items) {
+        items.forEach(item -> EarlyRefusal.check(item.scenario()));
+        Set<String> keys = new LinkedHashSet<>();
+        items.forEach(item -> item.scenario().variants().forEach(variant -> keys.addAll(variant.overridden())));
+        for (String key : keys) {
+            List<String> sentences = new ArrayList<>();
+            boolean counts = false;
+            for (Item item : items) {
+                List<String> own = item.scenario().variants().stream()
+                        .filter(variant -> variant.overridden().contains(key))
+                        .map(Variant::name)
+                        .toList();
+                counts |=
+                        own.isEmpty() || own.size() < item.scenario().variants().size();
+                if (!own.isEmpty()) {
+                    sentences.add(item.scenario().name() + ": " + LostChanges.ofVariants(key, own));
+                }
+            }
+            if (!counts) {
+                throw new InvalidInputException(String.join("\n", sentences));
+            }
+            for (String sentence : sentences) {
+                Warning warning = new Warning(WarningId.OVERRIDDEN_CHANGE, sentence);
                 terminal.err().println(warning.note());
                 runOptions.warnings().add(warning);
             }

@@ -5,7 +5,6 @@ import io.omerta.cli.run.ScenarioSeries.Item;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.load.AttackFolder;
-import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -165,14 +164,14 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             if (SuiteLoader.isSuite(file)) {
                 throw new InvalidInputException(path + ": " + file + " is a suite, which cannot be part of another");
             }
-            Scenario scenario = ScenarioLoader.load(file, overrides());
-            series.check(scenario);
+            Scenario scenario = SuiteLoader.member(file, overrides());
             if (items.stream().anyMatch(item -> item.scenario().name().equals(scenario.name()))) {
                 throw new InvalidInputException(
                         path + ": two scenarios have the name \"" + scenario.name() + "\"; rename one of them");
             }
             items.add(new Item(file, scenario));
         }
+        series.check(items);
         return items;
     }
 

@@ -74,6 +74,17 @@ class SuiteCommandTest {
     }
 
     @Test
+    void aValueThatCountsInNoScenarioIsRefused() {
+        SmallScenario.write(folder, "one.yaml", SmallScenario.GOSSIP + SmallScenario.VARIANTS);
+        String alone = SUITE.replace(", two.yaml", "");
+
+        assertEquals(3, suite(alone, "--set=workload.fanout=4"));
+        assertTrue(transcript.err().contains("workload.fanout has no effect in few, many"), transcript.err());
+        assertEquals(3, suite(alone, "--set=workload.messages=4", "--set=workload={type: gossip}"));
+        assertTrue(transcript.err().contains("workload.messages has no effect: a later --set"), transcript.err());
+    }
+
+    @Test
     void replicationsThatAVariantOverrulesAreWarnedOf() {
         write("one.yaml", "one", "100");
         SmallScenario.write(

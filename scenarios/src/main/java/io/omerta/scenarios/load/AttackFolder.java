@@ -123,7 +123,7 @@ public final class AttackFolder {
             throw new InvalidInputException(
                     file + " is a suite, which cannot be part of another; run it with: omerta suite " + file);
         }
-        Scenario scenario = ScenarioLoader.load(file, overrides);
+        Scenario scenario = SuiteLoader.member(file, overrides);
         if (scenario.attack() == null) {
             throw new InvalidInputException(
                     file + " defines no attack, but its folder is run as an attack suite; add an \"attack\" (omerta"

@@ -65,15 +65,20 @@ public final class LostChanges {
      * @param variants how many the scenario has
      */
     public void refuseUnused(int variants) {
-        if (!lostEverywhere.isEmpty()) {
-            throw new InvalidInputException("--set " + lostEverywhere.iterator().next()
-                    + " has no effect: a later --set replaces its object; give that one first");
-        }
+        refuseReplaced();
         variantsByKey.forEach((key, names) -> {
             if (names.size() == variants) {
                 throw new InvalidInputException(ofVariants(key, List.copyOf(names)));
             }
         });
+    }
+
+    /** The same for a value that a later one replaces. */
+    void refuseReplaced() {
+        if (!lostEverywhere.isEmpty()) {
+            throw new InvalidInputException("--set " + lostEverywhere.iterator().next()
+                    + " has no effect: a later --set replaces its object; give that one first");
+        }
     }
 
     /** The same for a run of one variant; "" stands for all. */

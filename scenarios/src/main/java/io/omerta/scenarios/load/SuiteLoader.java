@@ -3,7 +3,9 @@ package io.omerta.scenarios.load;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.Fields;
@@ -20,6 +22,7 @@ import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Reads suite files. */
 public final class SuiteLoader {
@@ -98,5 +101,14 @@ public final class SuiteLoader {
                 fields.get(FILES).stream().map(directory::resolve).toList(),
                 bound.resolved().print(),
                 new InputFile(file.toString(), text.sha256()));
+    }
+
+    /** Reads a scenario of a suite. Its variants may override what counts in another scenario, but one override may not replace another. */
+    @API(status = API.Status.INTERNAL)
+    public static Scenario member(Path file, List<String> overrides) {
+        LostChanges lost = new LostChanges();
+        Scenario scenario = ScenarioLoader.load(file, ScenarioFolder.around(file), overrides, false, lost);
+        lost.refuseReplaced();
+        return scenario;
     }
 }
