@@ -201,12 +201,14 @@ public final class HuntCommand implements Callable<Integer> {
                     + withoutVerdict + " of " + FoundFile.runs(budget.runs()) + " had no verdict");
         }
         long nanos = ProcessorTime.nanos() - sinceNanos;
-        String tooShort = result.failing() != null || isInconclusive || token.isCancelled()
-                ? ""
-                : tooShort(scenario, result, budget.runs(), nanos);
-        if (!tooShort.isEmpty()) {
-            isInconclusive = true;
-            progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because " + tooShort);
+        if (result.failing() == null && !isInconclusive && !token.isCancelled()) {
+            List<String> missed = warnings.missedAims(scenario);
+            String reason =
+                    missed.isEmpty() ? tooShort(scenario, result, budget.runs(), nanos) : String.join("; ", missed);
+            if (!reason.isEmpty()) {
+                isInconclusive = true;
+                progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because " + reason);
+            }
         }
         undecided |= isInconclusive;
         return new Prey(result, budget.runs(), nanos, isInconclusive);

@@ -148,6 +148,23 @@ class HuntCommandTest {
         assertTrue(transcript.err().contains(" of 40 runs had no verdict"), transcript.err());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{type: crash, at: 1 s, duration: 1 s, nodes: {fraction: 0.01}} | faults[0] has no node",
+                "{type: drop-message, at: 0 s, messages: [nothing]} | faults[0]"
+            })
+    void aHuntInWhichNoRunWasTheScenariosExperimentIsInconclusive(String fault, String reason) {
+        String unfailing = SmallScenario.expecting("- {metric: network.sent, over: every, at_most: 999999999}");
+
+        assertEquals(
+                2,
+                run("hunt", unfailing + "faults: [" + fault + "]", "--runs=6", "--faults=crash", "--to={}/f.yaml"),
+                transcript.err());
+        assertTrue(transcript.err().contains("inconclusive, because " + reason), transcript.err());
+    }
+
     /** Whoever wants to know whether a run of the table is true gives its seed and its settings to {@code omerta run}. */
     @Test
     void everyRunIsARowThatCanBeRunAgain() throws IOException {
