@@ -172,9 +172,9 @@ public final class SearchCommand implements Callable<Integer> {
                 return null;
             }
             try {
-                RunResult result = run(scenario, changes, place, cancellation).result();
-                violations.add(result);
-                return result;
+                RunOutcome outcome = run(scenario, changes, place, cancellation);
+                violations.add(outcome);
+                return outcome.result();
             } catch (InconclusiveRun nothing) {
                 return null;
             }
@@ -235,7 +235,12 @@ public final class SearchCommand implements Callable<Integer> {
         try (ResultWriting writing = new ResultWriting()) {
             RunOutcome outcome = runs.last(best, changes);
             RunOutcome whole = outcome.with(SearchReport.of(
-                    outcome.result(), settings.search(), found, again, runs.warnings(outcome.result())));
+                    outcome.result(),
+                    settings.search(),
+                    found,
+                    again,
+                    runs.violations.verdicts(outcome.result()),
+                    runs.warnings(outcome.result())));
             Path finished = directory.finish(
                     whole,
                     scenarioOptions.file().toString(),

@@ -99,6 +99,49 @@ class SearchCommandTest {
     }
 
     @Test
+    void aPropertyThatIsViolatedAtAnotherPointViolatesTheSearch() {
+        SmallScenario.write(
+                folder,
+                "bank.omt",
+                """
+                transaction bank "Bank" "Pays any amount"
+                message WITHDRAW from Client to [Bank] ( amount uint )
+                actor Client (
+                    trigger ask(bank peer_id, amount uint) in [IDLE]
+                    state IDLE initial idle
+                    state DONE terminal
+                    IDLE -> DONE on ask ( SEND(bank, WITHDRAW { amount amount }) )
+                )
+                actor Bank (
+                    store ( paid uint )
+                    state OPEN initial idle
+                    state PAID terminal
+                    OPEN -> PAID on WITHDRAW ( paid = message.amount )
+                )
+                invariant Covered ( ALL(Bank, b => b.paid == null or b.paid <= 100) )
+                """);
+
+        String told = search(
+                """
+                schema_version: 3
+                duration: 1 min
+                replications: 1
+                network: {preset: omerta, nodes: 2, loss: off}
+                workload: {type: protocol, file: bank.omt, sessions: 1, calls: ["Client.ask(Bank, 5)"]}
+                agents:
+                  search:
+                    method: evolution
+                    runs: 4
+                    vary: [{key: "workload.calls[0]", values: ["Client.ask(Bank, 5)", "Client.ask(Bank, 500)"]}]
+                    objectives: [{minimize: network.sent}]
+                """,
+                1);
+
+        assertTrue(told.contains("of the search's") && told.contains("but not in this one"), told);
+        assertTrue(told.contains("Client.ask(Bank, 500)"), told);
+    }
+
+    @Test
     void whatIsViolatedInTheRunThatIsShownIsNoWarning() {
         String told = search(SEARCH.replace("maximize", "minimize"), 1);
 

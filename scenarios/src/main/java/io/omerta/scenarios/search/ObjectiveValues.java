@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the tries of a search are ranked by. A time that leaves out many cases is a lower bound, and cannot win by being short. */
 public final class ObjectiveValues {
+    private static final String RANKED_LAST = "they were ranked last: unfinished_at_most in the objective allows more";
+
     private final List<Objective> objectives;
 
     /** For each objective, the tries in which its mean left something out. */
@@ -49,8 +51,10 @@ public final class ObjectiveValues {
             return objective.maximal() ? metric.estimate().value() : Double.NaN;
         }
         long observed = metric.estimate().count();
-        if (observed > 0 && observed < metric.perReplication().size()) {
+        int all = metric.perReplication().size();
+        if (observed > 0 && all - observed > objective.unfinishedAtMost() * all) {
             seldom.merge(objective, 1L, Long::sum);
+            return objective.maximal() ? metric.estimate().value() : Double.NaN;
         }
         return metric.estimate().value();
     }
@@ -66,9 +70,12 @@ public final class ObjectiveValues {
                         + (objective.maximal()
                                 ? "these runs were ranked by the finished cases, which underestimates the time: also search on"
                                         + " the share that finishes"
-                                : "they were ranked last: unfinished_at_most in the objective allows more"))));
-        seldom.forEach((objective, count) -> warnings.add(
-                warning(objective, count, "was observed in only some replications; the runs were ranked by those")));
+                                : RANKED_LAST))));
+        seldom.forEach((objective, count) -> warnings.add(warning(
+                objective,
+                count,
+                "was observed in only some replications; "
+                        + (objective.maximal() ? "the runs were ranked by those" : RANKED_LAST))));
         return warnings;
     }
 

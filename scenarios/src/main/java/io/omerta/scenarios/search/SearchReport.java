@@ -12,6 +12,7 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
+import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,10 +33,15 @@ public final class SearchReport {
      *
      * @param shown the run with the changes that the search ended with
      * @param again null if there was no second look
-     * @param warnings of the search as a whole
+     * @param verdicts of the search as a whole, as are the warnings
      */
     public static RunResult of(
-            RunResult shown, SearchSpec spec, Found found, @Nullable SecondLook again, List<String> warnings) {
+            RunResult shown,
+            SearchSpec spec,
+            Found found,
+            @Nullable SecondLook again,
+            List<Verdict> verdicts,
+            List<String> warnings) {
         List<Table> tables = new ArrayList<>(List.of(table(spec, found)));
         List<String> notes = new ArrayList<>(shown.notes());
         notes.addAll(warnings);
@@ -56,7 +62,7 @@ public final class SearchReport {
                 shown.completion(),
                 shown.manifest(),
                 shown.resolvedScenario(),
-                shown.verdicts(),
+                verdicts,
                 shown.metrics(),
                 tables,
                 charts,
@@ -64,7 +70,8 @@ public final class SearchReport {
                 new Highlights(
                         answer(spec.objectives().get(0), found, again),
                         List.of(PROGRESS),
-                        shown.highlights().stretches()),
+                        shown.highlights().stretches(),
+                        shown.highlights().losses()),
                 shown.identifiedWarnings());
     }
 

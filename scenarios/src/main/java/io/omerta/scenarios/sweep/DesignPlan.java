@@ -8,6 +8,7 @@ import io.omerta.scenarios.run.execute.ReplicationBatch.Task;
 import io.omerta.scenarios.shard.ReplicationKey;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.sim.kernel.Trace;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
@@ -46,7 +47,9 @@ public record DesignPlan(Scenario scenario, Sweep sweep) implements StudyPlan {
                                 .toList(),
                         Coverage.NONE,
                         List.of(),
-                        findings.undone()),
+                        findings.undone(),
+                        Highlights.NONE,
+                        findings.notices()),
                 List.of());
     }
 }

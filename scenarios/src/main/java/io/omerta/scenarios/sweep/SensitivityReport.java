@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.model.RunNotices;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.EarlyEnds;
@@ -96,10 +97,16 @@ final class SensitivityReport {
                         sweep.points().get(first.point()).scenario(),
                         runs.stream().map(PointRun::undone).toList()))
                 .ifPresent(warnings::addAll);
+        if (!runs.isEmpty()) {
+            warnings.addAll(new RunNotices(
+                            scenario, runs.stream().map(PointRun::findings).toList())
+                    .warnings(warnings));
+        }
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
             warnings.add(new Warning(
-                    WarningId.UNUSED_SETTING,
-                    "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
+                    WarningId.NOT_CHECKED,
+                    "a sensitivity analysis checks no expectations, figures or attacks; remove them, as with"
+                            + " --set 'expect=[]', and check them with \"omerta run\""));
         }
         if (scenario.precision() != null) {
             warnings.add(new Warning(

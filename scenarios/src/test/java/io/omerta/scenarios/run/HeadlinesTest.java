@@ -41,7 +41,7 @@ class HeadlinesTest {
                 List.of());
     }
 
-    private static RunResult result(double... millis) {
+    static RunResult result(double... millis) {
         return new Study(
                         Arrays.stream(millis)
                                 .mapToObj(each -> replication(each, Highlights.NONE))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.execute.ReplicationBatch;
+import io.omerta.scenarios.search.ObjectiveValues;
 import io.omerta.scenarios.search.SearchReport;
 import io.omerta.scenarios.shard.ReplicationKey;
 import io.omerta.scenarios.sweep.DesignPlan;
@@ -55,15 +56,20 @@ class StudiesWithGapsTest {
     }
 
     @Test
-    void aDesignWarnsThatItJudgesNoExpectation() {
+    void aDesignWhoseFaultNeverStrikesIsInconclusive() {
+        RunResult design =
+                design("morris", "network.sent", "faults=[{type: drop-message, at: 0 s, messages: [nothing]}]");
+
+        assertTrue(Runs.unmet(design).toString().contains("faults[0]"), design.verdicts()::toString);
+    }
+
+    @Test
+    void aDesignWithAnExpectationIsInconclusive() {
         RunResult plain = design("morris", "network.sent");
         assertEquals(List.of(ONE_REPLICATION), Runs.unmet(plain));
         assertEquals(List.of(), plain.warnings());
-        assertEquals(
-                List.of(
-                        "Warning: a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"),
-                design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")
-                        .warnings());
+        RunResult expecting = design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]");
+        assertTrue(Runs.unmet(expecting).toString().contains("checks no expectations"), expecting.verdicts()::toString);
     }
 
     @Test
@@ -102,6 +108,15 @@ class StudiesWithGapsTest {
         assertEquals(List.of(all.get(0), all.get(2)), result.tables().get(0).rows());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.05, NaN", "0.5, 7"})
+    void aMinimisedMeanOfTheLuckyReplicationsRanksLast(double allowed, double ranked) {
+        ObjectiveValues values = new ObjectiveValues(new SearchSpec(
+                SearchMethod.BANDIT, List.of(), List.of(new SearchSpec.Objective("gossip.t50", false, allowed)), 3));
+
+        assertEquals(List.of(ranked), values.add(HeadlinesTest.result(7, Double.NaN)));
+    }
+
     @Test
     void aPointOfASearchWithoutAValueIsNeverAmongTheBest() {
         List<Search.Trial> trials = Stream.of(5.0, Double.NaN, 3.0)
@@ -115,6 +130,7 @@ class StudiesWithGapsTest {
                 spec,
                 new Search.Found(trials, trials.get(0)),
                 null,
+                List.of(),
                 List.of());
 
         assertArrayEquals(
