@@ -113,13 +113,15 @@ final class ReportPagesIT {
         return folder.resolve("out/latest");
     }
 
-    private static void omerta(String... arguments) {
+    private static String omerta(String... arguments) {
         Transcript transcript = Transcript.ofFiles();
         assertTrue(Omerta.run(transcript.terminal(), arguments) <= 2, transcript.err());
+        return transcript.out();
     }
 
     /** Runs a command, and reads its report and the reports that this leads to. Gives the first, and then the others. */
     private static List<JsonNode> reports(String... arguments) throws Exception {
+        Files.deleteIfExists(latest()); // or another test's page would pass for this one
         omerta(Stream.concat(
                         Stream.of(arguments),
                         Stream.of("--out", folder.resolve("out").toString()))
@@ -285,7 +287,17 @@ final class ReportPagesIT {
 
     @Test
     void aCampaign() throws Exception {
-        assertUsed(reports("redteam", "double-spend", "--attempts", "2").get(0), "copy as CSV");
+        String told = omerta(
+                "redteam",
+                "v3-partition",
+                "--attempts",
+                "2",
+                "--out",
+                folder.resolve("out").toString());
+        JsonNode page = read(Path.of(told.replaceFirst("(?s).*\nreport +([^\n]+).*", "$1")));
+
+        assertHas(page, "head", "No win in 2 attempts");
+        assertUsed(page, "copy as CSV");
     }
 
     @Test

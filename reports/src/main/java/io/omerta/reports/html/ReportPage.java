@@ -188,9 +188,10 @@ public final class ReportPage {
                 .element("strong", by + ":")
                 .text(" " + String.join("; ", clauses))
                 .closeLine());
-        // One loss is the news. Several, or those of variants, are details of the answer.
-        boolean isNews =
-                result.highlights().losses().size() == 1 && answer.compared().isEmpty();
+        // One loss is the news. Several, or those of variants and of other runs, are details of the answer.
+        boolean isNews = result.highlights().losses().size() == 1
+                && answer.compared().isEmpty()
+                && !result.metrics().isEmpty();
         if (isNews) {
             losses("answer loss");
         }
@@ -335,7 +336,7 @@ public final class ReportPage {
     }
 
     private static final String READING =
-            "A property is held, violated, or inconclusive if there were too few observations. Estimates"
+            "A property is held, violated, or inconclusive if the run could not decide it. Estimates"
                     + " are over replications: a ± b gives the half-width of the confidence interval, and a [b, c]"
                     + " its limits if it is asymmetric. (in 2 of 20) means that only 2 replications observed the"
                     + " metric. (30 % unfinished) means that a time excludes the 30 % of cases that never"

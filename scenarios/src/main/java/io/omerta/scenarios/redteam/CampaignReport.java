@@ -167,7 +167,16 @@ final class CampaignReport {
                 tables,
                 hasLosses ? List.of(chart()) : List.of(),
                 notes,
-                new Highlights(answer, List.of("best-score"), List.of()));
+                new Highlights(answer, List.of("best-score"), List.of(), losses()));
+    }
+
+    /** A win is the answer. Short of one, the best attempt may still have cost somebody money. */
+    private List<String> losses() {
+        return scored().filter(best -> win().isEmpty()).stream()
+                .flatMap(best -> Stream.ofNullable(best.result().loss())
+                        .filter(loss -> loss.micros() > 0)
+                        .map(loss -> "In attempt " + best.number() + ": " + loss.text() + "."))
+                .toList();
     }
 
     private Table summary() {

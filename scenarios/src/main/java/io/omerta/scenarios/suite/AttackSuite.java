@@ -4,6 +4,7 @@ import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.AttackTrial;
+import io.omerta.scenarios.run.chart.LossLines;
 import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.scenarios.run.warning.Warnings;
@@ -99,8 +100,23 @@ public final class AttackSuite {
                 members.stream()
                         .flatMap(member -> Warnings.namedNotes(member.result()).stream())
                         .toList(),
-                new Highlights(answer(results), List.of(TABLE), List.of()),
+                new Highlights(
+                        answer(results),
+                        List.of(TABLE),
+                        List.of(),
+                        LossLines.ofRuns(attacks.stream().map(AttackSuite::losses))),
                 warnings);
+    }
+
+    /** With all defences on: a control is meant to lose. */
+    private static LossLines.Run losses(Attacked attack) {
+        return LossLines.Run.of(
+                attack.result().id(),
+                attack.member().result(),
+                attack.result().trials().stream()
+                        .filter(trial -> !trial.isControl())
+                        .map(AttackResult.Trial::variant)
+                        .toList());
     }
 
     /** What the runs of all attacks came by, in a line; "" if nothing is known. */

@@ -4,6 +4,7 @@ import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.chart.LossLines;
 import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.folder.TraceHash;
 import io.omerta.scenarios.run.model.CoverageTable;
@@ -94,7 +95,12 @@ public final class SuiteReport {
                 tables,
                 List.of(),
                 notes,
-                new Highlights(answer(members, figures), List.of(SCENARIOS_TABLE), List.of()),
+                new Highlights(
+                        answer(members, figures),
+                        List.of(SCENARIOS_TABLE),
+                        List.of(),
+                        LossLines.ofRuns(members.stream()
+                                .map(member -> LossLines.Run.of(member.result().scenario(), member.result())))),
                 warnings);
     }
 
@@ -115,7 +121,7 @@ public final class SuiteReport {
             parts.add(violated + (figures.isEmpty() ? " violated a property" : " did not"));
         }
         if (undecided > 0) {
-            parts.add("for " + undecided + " there were too few observations");
+            parts.add(undecided + (undecided == 1 ? " was" : " were") + " inconclusive");
         }
         return Sentence.of(parts);
     }

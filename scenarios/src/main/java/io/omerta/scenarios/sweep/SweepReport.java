@@ -8,6 +8,7 @@ import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.data.SettingColumns;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.chart.LossLines;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.warning.UnknownLeads;
 import io.omerta.scenarios.run.warning.Warnings;
@@ -149,8 +150,10 @@ public final class SweepReport {
         List<SweepHeadline> candidates = known(named.isEmpty() ? shown : named).values().stream()
                 .map(metric -> SweepHeadline.of(sweep, points, metric))
                 .toList();
+        List<String> losses = LossLines.ofRuns(
+                byName().entrySet().stream().map(point -> LossLines.Run.of(point.getKey(), point.getValue())));
         if (candidates.isEmpty() || points.values().stream().anyMatch(point -> point.outcome() == Outcome.VIOLATED)) {
-            return new Highlights(lead, List.of());
+            return new Highlights("", lead, List.of(), losses);
         }
         SweepHeadline headline = candidates.stream()
                 .filter(each -> !named.isEmpty() || each.varies())
@@ -161,7 +164,7 @@ public final class SweepReport {
                 : Stream.concat(Stream.of(headline.metric()), main.charted().stream())
                         .distinct()
                         .toList();
-        return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of());
+        return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of(), losses);
     }
 
     /** The metrics that are asked for or shown, point by point, for programs to read. */

@@ -7,6 +7,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.UnusedSettings;
+import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.nio.file.Path;
@@ -144,12 +145,17 @@ class HistoryAuditTest {
 
     @Test
     void aLossOutsideTheAssumptionsIsCountedOnce() {
-        Map<String, Double> metrics = held(run(
+        RunOutcome run = run(
                 RESTORE,
                 "faults=[{type: crash, at: 40 min, duration: 1 min, nodes: all, lose_durable_state: true}]",
                 "workload.locks=[{at: 10 min, consumer: node_2, provider: node_1, amount: 3 cr}]",
-                "workload.ledger.backups=[{nodes: all, at: 15 min}]"));
+                "workload.ledger.backups=[{nodes: all, at: 15 min}]");
+        Map<String, Double> metrics = held(run);
 
+        assertEquals(
+                List.of("node_1 lost " + UnpaidTime.credits(Math.round(1e6 * metrics.get("books.unpaid")))
+                        + " of earnings outside the assumptions of the guarantees."),
+                run.result().highlights().losses());
         assertTrue(metrics.get("books.unpaid") > 0.1, metrics::toString);
         assertEquals(metrics.get("books.unpaid"), metrics.get("books.not_guaranteed"));
     }

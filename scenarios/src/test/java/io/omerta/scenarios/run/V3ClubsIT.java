@@ -55,8 +55,16 @@ class V3ClubsIT {
     @ParameterizedTest
     @CsvSource({"1287197702827023253, 0.1", "-8469794182251427775, 0"})
     void aServerThatIsAwayForWeeksEndsWithTrueBalances(long seed, double lostCredits) {
-        Map<String, Double> metrics = metricsOfGood(club("clubs", seed, "schema_version=3"));
+        RunOutcome run = club("clubs", seed, "schema_version=3");
+        Map<String, Double> metrics = metricsOfGood(run);
 
+        String losses = String.join("\n", run.result().highlights().losses());
+        assertTrue(
+                losses.matches(
+                        lostCredits == 0
+                                ? ""
+                                : "node_\\d lost 0.1 cr in payments and grants of which no copy survives."),
+                losses);
         assertEquals(1, metrics.get("firm.share"));
         metrics.forEach((name, value) -> {
             if (name.startsWith("not_guaranteed.")) {

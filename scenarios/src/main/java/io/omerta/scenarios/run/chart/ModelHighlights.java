@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +37,7 @@ public final class ModelHighlights {
                 .distinct()
                 .toList();
         if (!stated.lead().isEmpty() || !stated.answer().isEmpty()) {
-            return new Highlights(stated.answer(), stated.lead(), stretches, losses(findings));
+            return new Highlights(stated.answer(), stated.lead(), stretches, LossLines.of(findings));
         }
         List<String> answers =
                 models.stream().map(Highlights::answer).distinct().toList();
@@ -53,30 +52,7 @@ public final class ModelHighlights {
                         .distinct()
                         .toList(),
                 stretches,
-                losses(findings));
-    }
-
-    /** Names differ between replications, so of each variant the first with a loss speaks for the others. */
-    private static List<String> losses(Map<String, List<ReplicationFindings>> findings) {
-        List<String> losses = new ArrayList<>();
-        findings.forEach((variant, all) -> {
-            List<ReplicationFindings> losing = all.stream()
-                    .filter(each -> !each.highlights().losses().isEmpty())
-                    .toList();
-            if (losing.isEmpty()) {
-                return;
-            }
-            StringJoiner where = new StringJoiner(", ", "In ", ": ").setEmptyValue("");
-            if (!variant.isEmpty()) {
-                where.add(variant);
-            }
-            if (all.size() > 1) {
-                where.add("replication " + losing.get(0).trace().index() + " (" + losing.size() + " of " + all.size()
-                        + " have a loss)");
-            }
-            losing.get(0).highlights().losses().forEach(loss -> losses.add(where + loss + "."));
-        });
-        return losses;
+                LossLines.of(findings));
     }
 
     /** Charts show means over replications, so only what all replications of a variant share is marked. */

@@ -89,7 +89,8 @@ final class EconomyReporting implements Reporting {
                                 : "demand served: ")
                         + "{trade.served}; wanted hours served: {trade.served_hours}; welfare: {welfare}",
                 lead,
-                List.of());
+                List.of(),
+                findings().losses());
     }
 
     @Override

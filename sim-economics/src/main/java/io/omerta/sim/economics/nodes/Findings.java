@@ -12,13 +12,17 @@ import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.Outputs;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.StackPanel;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** The metrics and charts of a replication. A metric without a group's name covers the honest groups, unless it says otherwise. */
 final class Findings {
@@ -26,6 +30,9 @@ final class Findings {
     static final String OUTCOMES_CHART = "demand-outcomes";
 
     private static final int WINDOW_DAYS = 30;
+
+    /** Two sums of the same hours may differ by less. */
+    private static final double ROUNDING = 1e-6;
 
     /** Each wanted VM has exactly one of them. */
     private static final List<Flow> OUTCOMES =
@@ -290,6 +297,34 @@ final class Findings {
         add("attack.income", "attackers' income from sessions", "cr", hostile.of(Flow.INCOME));
         add("attack.gifts", "attackers' gifts to providers", "cr", hostile.of(Flow.GIFTS));
         add("attack.trust", "honest members' trust in attackers", "cr", trustInAttackers(nowSeconds));
+    }
+
+    /** The parts of {@code attack.taken} and {@code trade.lost_pay}, by group. */
+    List<String> losses() {
+        return Stream.concat(
+                        losses(
+                                attackers,
+                                TAKEN.value(),
+                                "Other members lost %2$s h of VM time to the group %1$s, which rented that much more than it served"),
+                        losses(
+                                honest,
+                                period -> period.of(Flow.LOST_PAY),
+                                "Members of the group %s lost %s cr to providers, for time that was not served"))
+                .toList();
+    }
+
+    private Stream<String> losses(Track side, ToDoubleFunction<Period> amount, String sentence) {
+        return side.groups.stream()
+                .map(group -> Map.entry(
+                        group.spec.name(),
+                        amount.applyAsDouble(history.of(group).whole())))
+                .filter(loss -> loss.getValue() > ROUNDING)
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(loss -> sentence.formatted(
+                        loss.getKey(),
+                        new BigDecimal(loss.getValue(), new MathContext(4))
+                                .stripTrailingZeros()
+                                .toPlainString()));
     }
 
     private double trustInAttackers(long nowSeconds) {

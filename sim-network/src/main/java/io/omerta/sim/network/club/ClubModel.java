@@ -226,6 +226,7 @@ final class ClubModel implements ReplicationModel {
         return new Highlights(
                 "Good clubs: {club.good}; funded rentals served: {rentals.served_share}",
                 List.of("club.good", "rentals.served_share"),
-                List.of());
+                List.of(),
+                version.losses());
     }
 }

@@ -23,4 +23,9 @@ interface ClubVersion {
     List<Check> checks();
 
     List<Observation> observations();
+
+    /** Who lost what, the greatest first. */
+    default List<String> losses() {
+        return List.of();
+    }
 }

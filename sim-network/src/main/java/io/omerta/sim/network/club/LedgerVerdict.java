@@ -10,11 +10,13 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.check.Findings;
+import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.network.session.history.PlainSums;
 import io.omerta.sim.network.session.history.SignedSums;
 import io.omerta.sim.network.session.history.SignedSums.Transfer;
 import java.util.BitSet;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +30,8 @@ import java.util.stream.Stream;
 final class LedgerVerdict {
     /** A provider that runs for so long after the end of a service has closed its lock. */
     private static final int CLOSING_MINUTES = 5;
+
+    private record Loser(String name, Excuse excuse) {}
 
     final Findings agreement = new Findings();
     final Findings sums = new Findings();
@@ -44,6 +48,8 @@ final class LedgerVerdict {
 
     /** Of the statements that have survived. */
     private final SignedSums signed = new SignedSums();
+
+    private final Map<Loser, Long> lostMicros = new LinkedHashMap<>();
 
     private long paidMicros;
     private long firmMicros;
@@ -68,6 +74,15 @@ final class LedgerVerdict {
 
     boolean holds() {
         return Stream.of(agreement, sums, earnings, firmness).allMatch(findings -> findings.violations() == 0);
+    }
+
+    /** Who lost what, the greatest first. */
+    List<String> losses() {
+        return lostMicros.entrySet().stream()
+                .sorted(Map.Entry.<Loser, Long>comparingByValue().reversed())
+                .map(loss -> loss.getKey().name() + " lost " + UnpaidTime.credits(loss.getValue()) + " in "
+                        + loss.getKey().excuse().label)
+                .toList();
     }
 
     /** NaN if nothing was paid. */
@@ -104,18 +119,21 @@ final class LedgerVerdict {
         SignedSums ever = new SignedSums();
         all.forEach(ever::add);
         for (Transfer transfer : ever.transfers()) {
-            excuse(
+            lose(
+                    transfer.payee(),
                     Excuse.LOST_STATEMENT,
                     transfer.paysMicros() - signed.paysMicros(transfer.origin().id()));
         }
         ever.grantsMicros()
-                .forEach((account, micros) -> excuse(
-                        Excuse.LOST_STATEMENT, micros - signed.grantsMicros().getOrDefault(account, 0L)));
+                .forEach((account, micros) -> lose(
+                        account,
+                        Excuse.LOST_STATEMENT,
+                        micros - signed.grantsMicros().getOrDefault(account, 0L)));
         for (Deal deal : rentals) {
             MoneyLock lock = deal.lock;
             long unclaimed = lock == null ? 0 : deal.earnedMicros - ever.paysMicros(lock.id());
             if (lock != null && unclaimed > 0 && couldNotClose(deal, lock) && !isReleasedInFull(deal, lock)) {
-                excuse(Excuse.LOST_RECEIPT, unclaimed);
+                lose(club.peer(deal.provider), Excuse.LOST_RECEIPT, unclaimed);
             } else if (deal.earnedMicros > 0) {
                 expect(
                         earnings,
@@ -250,7 +268,7 @@ final class LedgerVerdict {
         if (!isOffChain && (transfer.outcomes() <= 1 || micros >= transfer.paysMicros())) {
             return transfer;
         }
-        excuse(Excuse.ABSENT_PAYER, transfer.paysMicros() - micros);
+        lose(transfer.payee(), Excuse.ABSENT_PAYER, transfer.paysMicros() - micros);
         return new Transfer(transfer.origin(), transfer.payee(), micros, micros, transfer.outcomes());
     }
 
@@ -295,9 +313,9 @@ final class LedgerVerdict {
                 && history.ledger().isOnChain(lock.id())
                 && (hasLostDisk(deal.provider) || !staying.get(deal.provider));
         if (!counts && signed.contestedSlots() > 0 && 3 * asLiars > deal.witnesses.size()) {
-            excuse(Excuse.RESTORED_WITNESSES, lock.amountMicros());
+            lose(club.peer(deal.provider), Excuse.RESTORED_WITNESSES, lock.amountMicros());
         } else if (!counts && mayHaveLostFunding) {
-            excuse(Excuse.LOST_STATEMENT, lock.amountMicros());
+            lose(club.peer(deal.provider), Excuse.LOST_STATEMENT, lock.amountMicros());
         } else {
             expect(firmness, counts, () -> "the lock of minute " + deal.minute + " was firm, and no longer counts");
         }
@@ -327,6 +345,14 @@ final class LedgerVerdict {
 
     private String name(PeerId member) {
         return club.name(club.node(member));
+    }
+
+    /** An excuse for money that a member does not get. The other excuses are for money that is held up. */
+    private void lose(PeerId member, Excuse excuse, long micros) {
+        excuse(excuse, micros);
+        if (micros > 0) {
+            lostMicros.merge(new Loser(name(member), excuse), micros, Long::sum);
+        }
     }
 
     private void excuse(Excuse excuse, long micros) {

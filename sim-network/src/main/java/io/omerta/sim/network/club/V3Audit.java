@@ -184,6 +184,10 @@ final class V3Audit {
         return new ClubProperty(id, statement, findings).check(isOver());
     }
 
+    List<String> losses() {
+        return verdict == null ? List.of() : verdict.losses();
+    }
+
     List<Observation> observations() {
         LedgerVerdict judged = isOver() ? verdict : null;
         double good = checks().stream().allMatch(Check::held) ? 1 : 0;

@@ -120,6 +120,11 @@ final class V3Club implements ClubVersion {
     }
 
     @Override
+    public List<String> losses() {
+        return audit.losses();
+    }
+
+    @Override
     public List<Observation> observations() {
         ClubReport report = new ClubReport(club, parts.trade(), parts.steward());
         return Stream.of(audit.observations(), report.observations(), report.ofVersion3())

@@ -43,7 +43,8 @@ public final class UnpaidTime {
         return sentences;
     }
 
-    private static String credits(long micros) {
+    /** With four digits. */
+    public static String credits(long micros) {
         return BigDecimal.valueOf(micros, 6).round(DIGITS).stripTrailingZeros().toPlainString() + " cr";
     }
 }

@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The properties of protocol v3's ledger. It has no clock: a workload tells it what has changed, and when to judge. */
 public final class HistoryAudit {
@@ -91,7 +92,7 @@ public final class HistoryAudit {
 
     private long lastTakenNanos;
     private long unpaidMicros;
-    private long notGuaranteedMicros;
+    private final Map<Integer, Long> notGuaranteedMicros = new TreeMap<>();
 
     public HistoryAudit(Nodes nodes) {
         this.nodes = nodes;
@@ -264,8 +265,11 @@ public final class HistoryAudit {
                 for (List<Earnings.Sale> ofOneDisk : byDisk(node, sales.getOrDefault(node, List.of()), unjudged)) {
                     judgeLosses(node, ofOneDisk, lost, excused, nowNanos);
                 }
-                notGuaranteedMicros +=
+                long micros =
                         excused.values().stream().mapToLong(Long::longValue).sum();
+                if (micros > 0) {
+                    notGuaranteedMicros.put(node, micros);
+                }
             }
         }
     }
@@ -380,7 +384,15 @@ public final class HistoryAudit {
 
     /** What was lost outside the assumptions of the properties; known after {@link #end}. */
     public long notGuaranteedMicros() {
-        return notGuaranteedMicros;
+        return notGuaranteedMicros.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The same by the node that lost it, the greatest first. */
+    Stream<String> notGuaranteed() {
+        return notGuaranteedMicros.entrySet().stream()
+                .sorted(Map.Entry.<Integer, Long>comparingByValue().reversed())
+                .map(loss -> nodes.name(loss.getKey()) + " lost " + UnpaidTime.credits(loss.getValue())
+                        + " of earnings outside the assumptions of the guarantees");
     }
 
     /** The parts of {@link Earnings.Totals#unpaidByAttackers}. */

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs a {@link HistoryAudit} beside a simulated network, and supplies its metrics and charts. It wakes only after a change. */
 public final class HistoryWatch {
@@ -290,10 +291,13 @@ public final class HistoryWatch {
         return origin instanceof Fact.Lock lock ? "payment to " + audit.nameOf(lock.payee()) : "top-up";
     }
 
-    /** The parts of {@code books.attacker_gain}; none if no ledger is running to say what counts. */
+    /** The parts of {@code books.attacker_gain} and {@code books.not_guaranteed}; none if no ledger is running to say what counts. */
     public List<String> losses() {
         List<History> histories = histories(running());
-        return histories.isEmpty() ? List.of() : audit.unpaidTime(histories).sentences();
+        return histories.isEmpty()
+                ? List.of()
+                : Stream.concat(audit.unpaidTime(histories).sentences().stream(), audit.notGuaranteed())
+                        .toList();
     }
 
     /** The first double spends, to the minute, for charts over time. */
