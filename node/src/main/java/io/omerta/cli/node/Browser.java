@@ -1,8 +1,8 @@
 package io.omerta.cli.node;
 
-import java.io.File;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,37 +11,39 @@ import java.util.concurrent.TimeUnit;
 /**
  * Opens an address. Any user can read a process's arguments, so it must hold no secret.
  *
- * @param command to which the address is added, unless it has {@code %s}
+ * @param command has {@code %s} for the address, unless the input has
+ * @param input for its standard input
  */
-record Browser(List<String> command) {
+record Browser(List<String> command, String input) {
     /** An opener fails at once. One that becomes the browser runs on. */
     private static final long FAILURE_SECONDS = 2;
 
     /** Empty without a desktop. */
-    static Optional<Browser> of(Map<String, String> environment) {
+    static Optional<Browser> of(String system, Map<String, String> environment) {
         String chosen = environment.getOrDefault("BROWSER", "").split(":", 2)[0].strip();
-        if (System.getProperty("os.name").startsWith("Mac") && !environment.containsKey("SSH_CONNECTION")) {
-            return Optional.of(new Browser(List.of("open")));
+        if (system.startsWith("Mac") && !environment.containsKey("SSH_CONNECTION")) {
+            // There the node cannot tell whose connection shows a token, so not even that is an argument.
+            return Optional.of(new Browser(List.of("osascript"), "open location \"%s\"\n"));
         }
         boolean hasDesktop =
                 !(environment.getOrDefault("DISPLAY", "") + environment.getOrDefault("WAYLAND_DISPLAY", "")).isEmpty();
-        return hasDesktop
-                ? Optional.of(new Browser(chosen.isEmpty() ? List.of("xdg-open") : List.of(chosen.split("\\s+"))))
+        String line = (chosen.isEmpty() ? "xdg-open" : chosen) + (chosen.contains("%s") ? "" : " %s");
+        return hasDesktop && !system.startsWith("Mac")
+                ? Optional.of(new Browser(List.of(line.split("\\s+")), ""))
                 : Optional.empty();
     }
 
     /** @throws IOException if no browser has taken it */
     void open(String address) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(command);
-        if (words.stream().noneMatch(word -> word.contains("%s"))) {
-            words.add("%s");
-        }
-        words.replaceAll(word -> word.replace("%s", address));
+        List<String> words =
+                command.stream().map(word -> word.replace("%s", address)).toList();
         Process opener = new ProcessBuilder(DetachedStart.inOwnSession(words))
-                .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
+        try (OutputStream in = opener.getOutputStream()) {
+            in.write(input.replace("%s", address).getBytes(StandardCharsets.UTF_8));
+        }
         if (opener.waitFor(FAILURE_SECONDS, TimeUnit.SECONDS) && opener.exitValue() != 0) {
             throw new IOException(command.get(0) + " ended with status " + opener.exitValue());
         }

@@ -93,7 +93,8 @@ public final class OpenCommand implements Callable<Integer> {
 
     /** With a desktop, standard output may be the session's log, so the secret is not printed. */
     private void show(PageStart.Outcome page, String suffix) throws InterruptedException {
-        Optional<Browser> browser = prints ? Optional.empty() : Browser.of(System.getenv());
+        Optional<Browser> browser =
+                prints ? Optional.empty() : Browser.of(System.getProperty("os.name"), System.getenv());
         if (browser.isEmpty()) {
             int port = URI.create(page.text()).getPort();
             terminal.out().println(page.text() + suffix);
