@@ -161,7 +161,7 @@ class AgentMachinesTest {
     }
 
     @Test
-    void aMachineWhoseCallIsCancelledIsGivenBackAndCountsWithItsTime() throws Exception {
+    void aMachineWhoseCallIsCancelledIsGivenBackAndCountsWithItsCost() throws Exception {
         List<String> locked = new ArrayList<>();
 
         assertThrows(
@@ -172,8 +172,10 @@ class AgentMachinesTest {
                     }
                 }));
 
-        long left = Amount.micros(left());
-        assertTrue(left > Amount.micros("8.9") && left < Amount.micros("9"), "" + left);
         RentingDevnet.awaitEnd(devnet.folders().get(1), locked.get(0));
+        JsonNode listed = call("machine_list", Map.of("machine", locked.get(0)), line -> {});
+        long paid = Amount.micros(listed.requiredAt("/machines/0/credits_paid").asText());
+        assertTrue(paid < Amount.micros("0.1"), listed::toString);
+        assertEquals(Amount.micros("9") - paid, Amount.micros(left()));
     }
 }
