@@ -15,7 +15,6 @@ workload:
   sessions: 12
   interval: "5 s"
   amount: 5 cr
-  roles: {acquaintances: 13}
 faults:
   - {type: partition, at: "5 min", duration: "30 s", groups: [{count: 2}, others], in_flight: drop}
   - {type: crash, at: "5 min", duration: "30 s", nodes: {count: 1}}

@@ -17,7 +17,7 @@ economy:
 sweep:
   method: morris
   trajectories: 10
-  metrics: [attack.return, attack.harm, detection.days, earned.mean.provider]
+  metrics: [attack.return, attack.harm, earned.mean.provider]
   factors:
     - {key: economy.levers.payment_k, from: 0.01, to: 1, spacing: logarithmic}
     - {key: economy.levers.transfer_k, from: 0.001, to: 0.1, spacing: logarithmic}
