@@ -56,13 +56,7 @@ class EconomyReportTest {
 
     @Test
     void theTopNamesTheVariantAndEachChangeThatTookEffect() throws IOException {
-        String out = economy.run(
-                "run",
-                VARIANTS,
-                "--no-pictures",
-                "--variant=nine",
-                "--set=economy.neighbours=4",
-                "--set=economy.days=7");
+        String out = economy.run("run", VARIANTS, "--no-pictures", "--variant=nine", "--set=economy.neighbours=4");
 
         String header = header();
         assertTrue(
