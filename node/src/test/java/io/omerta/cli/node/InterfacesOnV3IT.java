@@ -179,9 +179,10 @@ class InterfacesOnV3IT {
         assertEquals(
                 "small", route("bob", "images", Map.of()).at("/images/0/name").asText());
         String vm = route("bob", "request", SMALL).path("id").asText();
-        for (String name : List.of("find", "keep", "list")) {
+        for (String name : List.of("find", "keep")) {
             route("bob", name, Map.of("id", vm));
         }
+        assertTrue(route("bob", "list", Map.of()).findValuesAsText("id").contains(vm));
         route("bob", "extend", Map.of("id", vm, "seconds", 7_200));
         assertTrue(route("bob", "forward", Map.of("id", vm, "machine_port", 22, "local_port", 0))
                         .path("port")
