@@ -38,7 +38,7 @@ public final class PeerNames {
     private static final int CONTENDERS_MAX = 4;
 
     private static final int WARNINGS_MAX = 3;
-    private static final Pattern SHORT_ID = Pattern.compile("\\b[0-9a-f]{16}\\b(?!=)");
+    private static final Pattern COMMAND_OR_ID = Pattern.compile("(\"omerta [^\"]*\")|\\b[0-9a-f]{16}\\b(?!=)");
 
     /** What an identity has to do with a name. */
     private enum Kind {
@@ -98,9 +98,12 @@ public final class PeerNames {
         return ofShortId(ShortPeerId.of(peer).hex());
     }
 
-    /** Adds the peer's name after each short id in a text, unless it is there already or the id is part of a command's {@code ID=}. */
+    /** Adds the peer's name after each short id in a text, unless it is there already or the id is part of a quoted command or of {@code ID=}. */
     public String annotate(String text) {
-        return SHORT_ID.matcher(text).replaceAll(id -> {
+        return COMMAND_OR_ID.matcher(text).replaceAll(id -> {
+            if (id.group(1) != null) {
+                return Matcher.quoteReplacement(id.group());
+            }
             String named = (id.group() + " " + ofShortId(id.group())).strip();
             int end = id.start() + named.length();
             boolean isNamed = text.startsWith(named, id.start())

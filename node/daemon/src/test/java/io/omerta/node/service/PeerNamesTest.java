@@ -37,6 +37,14 @@ class PeerNamesTest {
     }
 
     @Test
+    void aCommandThatIsToBeCopiedGetsNoName() {
+        names().adopt(peer(1), "lab");
+        String advice = "; run \"omerta node admit " + id(1) + "\" for ";
+
+        assertEquals(id(1) + " lab" + advice + id(1) + " lab", names().annotate(id(1) + advice + id(1)));
+    }
+
+    @Test
     void aSecondClaimMakesANameAmbiguousInAnyLetterCaseButRevokesNoGrant() {
         assertTrue(names().adopt(peer(1), "lab"));
         assertFalse(names().adopt(peer(2), "Lab"));
