@@ -38,8 +38,10 @@ class OfferedInputsTest {
             Files.write(own.resolve("inputs.tar"), CONTENT);
             Files.writeString(
                     own.resolve("job.json"),
-                    "{\"count\": 1, \"command\": \"true\", \"machines\": 1, \"tries\": 1, \"plan\": {%s}}"
-                            .formatted(job.equals("cached") ? "\"cache_inputs\": true" : ""));
+                    """
+                    {"id": "%s", "count": 1, "command": "true", "each": "", "machines": 1, "tries": 1, "micros_max": 0,
+                     "away": false, "since_millis": 0, "machine": {}, "plan": {%s}}"""
+                            .formatted(job, job.equals("cached") ? "\"cache_inputs\": true" : ""));
         }
         inputs = new OfferedInputs(new CachedInputs(folder));
         question = Note.about("part").with("hash", ImageStore.hash(folder.resolve("cached/inputs.tar")));
