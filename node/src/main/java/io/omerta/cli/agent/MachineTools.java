@@ -196,6 +196,9 @@ public final class MachineTools {
 
     /** What agents may still spend, after the VMs that have ended are counted with their costs, whoever has ended them. */
     long leftMicros() throws IOException {
+        if (spending.leftMicros() == spending.limitMicros()) {
+            return spending.limitMicros(); // no VM is counted, so the node need not run
+        }
         Map<String, Long> costs = new TreeMap<>();
         for (JsonNode machine : machines.list()) {
             if (hasEnded(machine)) {

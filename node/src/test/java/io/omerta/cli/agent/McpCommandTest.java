@@ -285,7 +285,7 @@ class McpCommandTest {
 
     @Test
     void anAgentMaySpendNothingUnlessItsOwnerSaysSo() {
-        assertTrue(text(call("machine_rent", Map.of("minutes", 5))).contains("agents may spend 0 credits in 24 hours"));
+        assertRefused("agents may spend 0 credits in 24 hours", call("machine_rent", Map.of("minutes", 5)));
     }
 
     @Test

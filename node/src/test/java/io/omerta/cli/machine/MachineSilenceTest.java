@@ -30,7 +30,7 @@ class MachineSilenceTest {
 
     @Test
     void itsCauseIsSaidIfItIsKnown() throws IOException {
-        assertTrue(news(SILENT + ", \"silent_because\": \"no relay\"").contains("for 40 s: no relay; it is waited"));
+        assertTrue(news(SILENT + ", \"silent_because\": \"no relay\"").contains("for 40 s: no relay; it stays rented"));
     }
 
     @Test

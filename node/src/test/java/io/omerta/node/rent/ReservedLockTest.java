@@ -101,7 +101,8 @@ class ReservedLockTest {
 
         Request reservedAt(long microsPerHour) throws InterruptedException {
             price = microsPerHour;
-            Note answer = ask(Note.about("reserve")
+            List<Hash> parts = image.parts().stream().map(Image.Part::hash).toList();
+            Note answer = ask(ImageNotes.letKeep(Note.about("reserve"), parts) // so the provider's copies serve
                     .with("parts", ImageNotes.of(image))
                     .with("ssh", "A".repeat(68))
                     .with("cpus", 1)

@@ -24,14 +24,19 @@ public final class OwnersSocket {
      *     dead one's
      */
     public static ServerSocketChannel open(Path file) throws IOException {
-        Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        folderOf(file);
         Files.deleteIfExists(file);
         ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try (ShortPath path = new ShortPath(file)) {
             server.bind(UnixDomainSocketAddress.of(path.get()));
         }
         return server;
+    }
+
+    /** The folder of a socket, for its owner alone. A node that has never run has none yet. */
+    public static Path folderOf(Path file) throws IOException {
+        Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
+        return Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Hands over each client until the socket is closed. While the system has no file for one, that client waits. */

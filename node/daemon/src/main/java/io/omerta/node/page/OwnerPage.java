@@ -13,6 +13,7 @@ import io.omerta.node.config.ConfigFile;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.login.LoginStart;
+import io.omerta.node.ops.OwnersSocket;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -184,7 +185,7 @@ public final class OwnerPage implements Closeable {
             throw new NodeRefusedException(
                     "no backup was made, because it would hold the keys in clear; give a passphrase, or choose to do without one");
         }
-        Path scratch = Files.createTempDirectory(folder.machineSocket().getParent(), "backup");
+        Path scratch = Files.createTempDirectory(OwnersSocket.folderOf(folder.machineSocket()), "backup");
         try {
             Path file = scratch.resolve("backup");
             backupWarnings = backups.write(file, request.passphrase());

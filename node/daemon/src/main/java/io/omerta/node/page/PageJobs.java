@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.ops.OwnersSocket;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -145,7 +146,7 @@ final class PageJobs {
         if (outcome(job).path("done").asInt() > ENDS_MAX) {
             throw new RentException("the page downloads the results of up to " + ENDS_MAX + " tasks; " + instead);
         }
-        Path table = Files.createTempFile(folder.machineSocket().getParent(), "tasks", ".csv");
+        Path table = Files.createTempFile(OwnersSocket.folderOf(folder.machineSocket()), "tasks", ".csv");
         try {
             synchronized (downloading) {
                 archive(view(job.path("id").asText(), 0), table, instead).write(call.download());

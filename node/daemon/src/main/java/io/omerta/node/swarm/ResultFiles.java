@@ -41,6 +41,10 @@ public final class ResultFiles {
         }
     }
 
+    static void write(Path file, String text) throws IOException {
+        replace(file, draft -> Files.writeString(draft, text));
+    }
+
     private static void copyFile(Path from, Path to) throws IOException {
         replace(to, draft -> Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES));
     }

@@ -37,7 +37,7 @@ public record ResultFolder(Path folder) {
     public void claim(String job, List<String> earlier) throws IOException {
         if (!owner().equals(job)) {
             requireFree(job, earlier);
-            ResultFiles.replace(folder.resolve(MARK), draft -> Files.writeString(draft, job + "\n"));
+            ResultFiles.write(folder.resolve(MARK), job + "\n");
         }
     }
 

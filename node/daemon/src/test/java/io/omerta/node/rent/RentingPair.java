@@ -181,7 +181,8 @@ final class RentingPair implements AutoCloseable {
     Note reservation(Hash session, long microsPerHour) throws IOException {
         Path part = Files.write(folder.resolve("part"), new byte[9]);
         Image image = new Image(List.of(images.add(Image.Role.KERNEL, part), images.add(Image.Role.INITRAMFS, part)));
-        return Note.about("reserve")
+        List<Hash> parts = image.parts().stream().map(Image.Part::hash).toList();
+        return ImageNotes.letKeep(Note.about("reserve"), parts) // so the provider's copies serve
                 .with("session", session)
                 .with("parts", ImageNotes.of(image))
                 .with("ssh", "A".repeat(68))

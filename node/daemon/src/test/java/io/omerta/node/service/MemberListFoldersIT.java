@@ -109,6 +109,7 @@ class MemberListFoldersIT {
                 if (job.path("id").asText().equals(RUNNING_JOB)) {
                     job.remove(List.of("waiting", "running", "machines", "machines_coming"));
                 }
+                job.withObjectProperty("filter").remove("exclude_ignored"); // what Git ignores stays home in every job
                 assertHas(job, today.get(i), "job " + i);
             }
             assertEquals("beta fast\n", result(today.get(0), "logs/1.1.out"));

@@ -121,6 +121,7 @@ class WrongClockTest {
                                 .filter(MeshStatus.Peer::connected)
                                 .count()
                         == nodes.size() - 1));
+        await(() -> nodes.stream().allMatch(RunningNode::guardsClock));
         clock.move(TIME_ZONE);
         await(() -> log.toString(StandardCharsets.UTF_8)
                         .lines()

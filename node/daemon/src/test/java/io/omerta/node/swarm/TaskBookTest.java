@@ -71,7 +71,9 @@ class TaskBookTest {
             book.sync();
         }
         assertEquals(
-                List.of(new TaskEnd(1, "b", 0, 1.5, 1, false), new TaskEnd(0, "b", -1, 0, 2, true)),
+                List.of(
+                        new TaskEnd(1, "b", 0, 1.5, 1, false),
+                        new TaskEnd(0, "b", -1, 0, 2, true, "its VMs were lost", "")),
                 states.stream()
                         .filter(state -> state.end() != null)
                         .map(state -> TaskEnd.of(state, state.end()))

@@ -326,9 +326,9 @@ class UnreliableProvidersIT {
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
             KeptJob kept = jobs.begin(order, inputs("echo first; exit $1"));
             ends(kept);
-            define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['other','1','2']}");
+            define(1, 3, "cat work s/n || true; echo", "{'checkpoint':'s','arguments':['other','1','2']}");
             assertThrows(IOException.class, () -> jobs.retry(kept, order, null));
-            define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['0','1','fixed']}");
+            define(1, 3, "cat work s/n || true; echo", "{'checkpoint':'s','arguments':['0','1','fixed']}");
             jobs.retry(kept, order, inputs("second\n"));
             ends(kept);
         }

@@ -320,7 +320,9 @@ final class Findings {
                         amount.applyAsDouble(history.of(group).whole())))
                 .filter(loss -> loss.getValue() > ROUNDING)
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .map(loss -> sentence.formatted(
+                .map(loss -> String.format(
+                        Locale.ROOT,
+                        sentence,
                         loss.getKey(),
                         new BigDecimal(loss.getValue(), new MathContext(4))
                                 .stripTrailingZeros()
