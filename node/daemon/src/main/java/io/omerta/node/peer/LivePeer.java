@@ -407,8 +407,10 @@ public final class LivePeer implements AutoCloseable {
      * @param open begins to carry messages, and tells the listener what comes
      */
     public <L extends Link> L connect(Function<LinkListener, L> open) {
-        L opened = open.apply(new Received());
+        HeldListener listener = new HeldListener(new Received());
+        L opened = open.apply(listener);
         link = opened;
+        listener.release();
         return opened;
     }
 

@@ -287,7 +287,17 @@ final class RentingPair implements AutoCloseable {
                 book);
         peers[node] = peer;
         follow(node);
-        peer.connect(mine -> link(node, mine));
+        peer.connect(mine -> {
+            Link link = link(node, mine);
+            // On a busy computer a neighbour greets a peer before that has its link.
+            for (int round = 0; round < 4; round++) {
+                CompletableFuture.runAsync(() -> {}, wire).join();
+                listeners
+                        .keySet()
+                        .forEach(each -> peers[each].lookWhenSynced(any -> true).join());
+            }
+            return link;
+        });
         if (node == PROVIDER) {
             rentals.serve(peer::command);
         }
