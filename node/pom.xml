@@ -243,7 +243,7 @@
                       <fileset dir="${project.build.directory}/notices"/>
                       <!-- The manual links to the built-in protocols, presets and data. -->
                       <fileset dir="${root}" includes="protocol/src/main/resources/**,scenarios/src/main/resources/**" excludes="**/*.properties"/>
-                      <fileset dir="${root}" includes="LICENSE,README.md,CHANGELOG.md,SECURITY.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
+                      <fileset dir="${root}" includes="LICENSE,README.md,CHANGELOG.md,SECURITY.md,omerta,scenarios/**,docs/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
                                excludes="scenarios/src/**,**/target/**,**/__pycache__/**,**/.*_cache/**,node/examples/*/out/**,node/examples/etcd-raft/etcd-raft,scenarios/pom.xml"/>
                     </copy>
                     <!-- RocksDB has native code for 15 platforms. Those of Linux and macOS on amd64 and arm64 are a third of it. -->
@@ -339,7 +339,7 @@
                     <data><src>${staged}/share/omerta.1</src><type>file</type><dst>/usr/share/man/man1/omerta.1</dst></data>
                     <data><src>${project.build.directory}/copyright</src><type>file</type><dst>/usr/share/doc/omerta/copyright</dst></data>
                     <data><type>link</type><linkName>/usr/share/doc/omerta/html</linkName><linkTarget>/usr/share/omerta/site</linkTarget><symlink>true</symlink></data>
-                    <data><type>link</type><linkName>/usr/share/doc/omerta/node</linkName><linkTarget>/usr/share/omerta/node/docs</linkTarget><symlink>true</symlink></data>
+                    <data><type>link</type><linkName>/usr/share/doc/omerta/docs</linkName><linkTarget>/usr/share/omerta/docs</linkTarget><symlink>true</symlink></data>
                   </dataSet>
                 </configuration>
               </execution>

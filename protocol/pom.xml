@@ -48,7 +48,7 @@
 
   <profiles>
     <profile>
-      <!-- Mutants of protocol/ledger and protocol/v2, see node/docs/testing.md. They run here because the transactions' tests are its callers. -->
+      <!-- Mutants of protocol/ledger and protocol/v2, see docs/testing.md. They run here because the transactions' tests are its callers. -->
       <id>mutants</id>
       <properties>
         <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.steward.*,io.omerta.protocol.supply.*</mutants.classes>

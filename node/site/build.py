@@ -17,7 +17,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-CONTENTS = ROOT / "node/docs/contents.md"
+CONTENTS = ROOT / "docs/contents.md"
 SITE = ROOT / "target/site"
 
 PICTURES = (".png", ".svg", ".jpg")

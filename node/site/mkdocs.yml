@@ -1,4 +1,4 @@
-# Zensical's settings. build.py fills the folder "pages", and adds "nav" from node/docs/contents.md.
+# Zensical's settings. build.py fills the folder "pages", and adds "nav" from docs/contents.md.
 site_name: Omerta
 docs_dir: pages
 use_directory_urls: false # a disk has no server to add index.html

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// event has the fields of all events; see scenarios/docs/programs.md.
+// event has the fields of all events; see docs/programs.md.
 type event struct {
 	Event    string
 	Seed     int64

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// request comes from one of Omerta's ready-made clients; see scenarios/docs/histories.md.
+// request comes from one of Omerta's ready-made clients; see docs/histories.md.
 type request struct {
 	ID       int64  `json:"id"`
 	Client   int    `json:"client"`

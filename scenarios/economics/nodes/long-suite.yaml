@@ -2,7 +2,7 @@ schema_version: 1
 name: long-suite
 title: Five years of the node economy, in peace and under attack
 description: |
-  The baseline, six attacks with their controls, and all of them together. sim-economics/docs/paper-v2.md discusses the results.
+  The baseline, six attacks with their controls, and all of them together. docs/paper-v2.md discusses the results.
 suite:
   - baseline.yaml
   - peace.yaml

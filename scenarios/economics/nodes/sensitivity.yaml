@@ -4,7 +4,7 @@ name: sensitivity
 title: Which assumptions the baseline depends on
 description: |
   The baseline without shocks, with one assumption changed in each variant. The sources of the measured inputs are credited
-  in sim-economics/docs/paper-v2.md.
+  in docs/paper-v2.md.
 replications: 3
 economy:
   type: nodes

@@ -1,4 +1,4 @@
-// Nodes for each of Maelstrom's workloads, right and with a bug. See scenarios/docs/maelstrom.md.
+// Nodes for each of Maelstrom's workloads, right and with a bug. See docs/maelstrom.md.
 //
 //	GOOS=wasip1 GOARCH=wasm go build -gcflags=syscall=-l -o nodes.wasm .
 //

@@ -4,7 +4,7 @@ name: market-sensitivity
 title: What the results for nodes depend on
 description: |
   A hundred nodes with fitted jobs, of which enough go unserved that a change shows in either direction. Each variant
-  changes one assumption. The sources of the fitted inputs are credited in sim-economics/docs/paper-v2.md.
+  changes one assumption. The sources of the fitted inputs are credited in docs/paper-v2.md.
 # Versions of those sources: alibaba/clusterdata 7a6c496, InternLM/AcmeTrace 6d6ac9c, skypilot-org/spot-traces 221da1a,
 # adriannutiu/gpu-rental-prices ae6435a. The paper also cites golemfactory/yagna 0954315 and akash-network/node 029ac7e.
 replications: 10

@@ -3,7 +3,7 @@ schema_version: 3
 name: v3-grant
 title: What the grant buys
 description: |
-  A hundred nodes with the lengths and sizes of a real cluster's jobs; sim-economics/docs/paper.md credits the sources.
+  A hundred nodes with the lengths and sizes of a real cluster's jobs; docs/paper.md credits the sources.
   A variant is named after the hours that its grant buys.
 seed: 3001
 replications: 5

@@ -1,4 +1,4 @@
-"""Reads a run folder; see scenarios/docs/results.md."""
+"""Reads a run folder; see docs/results.md."""
 
 import csv
 import gzip
@@ -80,7 +80,7 @@ class Result:
 
     @cached_property
     def warnings_by_id(self) -> dict[str, list[str]]:
-        """The messages of all warnings by their stable ids, such as `unused_setting`; see scenarios/docs/results.md."""
+        """The messages of all warnings by their stable ids, such as `unused_setting`; see docs/results.md."""
         if "warnings" not in self.summary:  # a run of release 0.4 or earlier
             return {"unclassified": self.warnings} if self.warnings else {}
         by_id: dict[str, list[str]] = {}

@@ -1,4 +1,4 @@
-"""The program's side of the protocol in scenarios/docs/programs.md."""
+"""The program's side of the protocol in docs/programs.md."""
 
 import inspect
 import io

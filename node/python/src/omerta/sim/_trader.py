@@ -1,4 +1,4 @@
-"""The program's side of the protocol in sim-economics/docs/traders.md."""
+"""The program's side of the protocol in docs/traders.md."""
 
 import json
 import os

@@ -53,7 +53,7 @@ class DesktopIT {
             Guests.require(Files.isExecutable(Path.of("/usr/bin", program)), "this needs " + program);
         }
         Matcher commands = Pattern.compile("(?s)## On a desktop.*?```sh\n(.*?)```")
-                .matcher(Files.readString(Project.ROOT.resolve("node/docs/providing.md")));
+                .matcher(Files.readString(Project.ROOT.resolve("docs/providing.md")));
         assertTrue(commands.find());
         assertEquals(0, run("sh", "-ec", commands.group(1)), log());
     }

@@ -26,7 +26,7 @@ class DocumentedFiguresTest {
         "markets.md, Gain from volunteers, volunteer-costs.yaml"
     })
     void ofEconomies(String page, String heading, String scenario) throws Exception {
-        List<String> documented = Files.readAllLines(Project.ROOT.resolve("sim-economics/docs/" + page)).stream()
+        List<String> documented = Files.readAllLines(Project.ROOT.resolve("docs/" + page)).stream()
                 .dropWhile(line -> !line.endsWith("# " + heading))
                 .dropWhile(line -> !line.startsWith("|"))
                 .takeWhile(line -> line.startsWith("|"))

@@ -29,7 +29,7 @@ final class Guide {
     }
 
     void follow(String page) throws IOException {
-        String text = Files.readString(Project.ROOT.resolve("scenarios/docs").resolve(page));
+        String text = Files.readString(Project.ROOT.resolve("docs").resolve(page));
         Matcher savedAs = SAVED_AS.matcher(text);
         Path scenario = folder.resolve(savedAs.find() ? savedAs.group(1) : "unnamed.yaml");
         Matcher block = BLOCK.matcher(text);

@@ -36,7 +36,7 @@ class ManualLinksTest {
 
     @Test
     void theReadmeLeadsToContentsThatListEveryPage() throws IOException {
-        Path contents = Project.ROOT.resolve("node/docs/contents.md");
+        Path contents = Project.ROOT.resolve("docs/contents.md");
         List<Path> unlisted = new ArrayList<>(pages());
         links(contents).forEach(link -> unlisted.remove(link.file()));
         assertEquals(List.of(contents), unlisted);

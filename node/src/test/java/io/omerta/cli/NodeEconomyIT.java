@@ -47,7 +47,7 @@ class NodeEconomyIT {
         String printed = omerta(0, "search", DOCS.resolve("thrifty/thrifty.yaml"), "--out");
 
         assertTrue(printed.contains("decides.keeps=0 cr"), printed);
-        assertTrue(Files.readString(DOCS.resolve("nodes.md"))
+        assertTrue(Files.readString(Project.ROOT.resolve("docs/nodes.md"))
                 .contains(Files.readString(DOCS.resolve("thrifty/Thrifty.java"))));
     }
 
@@ -100,15 +100,15 @@ class NodeEconomyIT {
 
     @Test
     void thePaperNamesOnlyScenariosAndMetricsThatExist() {
-        assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper.md"), storedOnly()));
-        assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper-v2.md"), storedOnly()));
+        assertDoesNotThrow(() -> Paper.check(Project.ROOT.resolve("docs/paper.md"), storedOnly()));
+        assertDoesNotThrow(() -> Paper.check(Project.ROOT.resolve("docs/paper-v2.md"), storedOnly()));
     }
 
     /** A missed aim is reported in the text. As an expectation, it would fail the command for everybody who reproduces the paper. */
     @Test
     void thePapersFiguresMeetTheLowerBoundsOfItsScenarios() throws IOException {
         Matcher printed = Pattern.compile("<!-- value: ([\\w-]+)/([\\w-]+) (\\S+) -->([0-9.]+)")
-                .matcher(Files.readString(DOCS.resolve("paper.md")));
+                .matcher(Files.readString(Project.ROOT.resolve("docs/paper.md")));
         int bounded = 0;
         while (printed.find()) {
             Path file = Project.ROOT.resolve("scenarios/economics/nodes/v3/" + printed.group(1) + ".yaml");

@@ -66,7 +66,7 @@ class PackageContentsIT {
 
     @Test
     void theSiteHasEveryPageAndLoadsOnlyItsOwnFiles() throws IOException {
-        for (Path page : files("[^/]+/docs/.*\\.md")) {
+        for (Path page : files("docs/.*\\.md")) {
             Path html = home.resolve("site/" + home.relativize(page).toString().replaceAll("md$", "html"));
             List<String> missing = LOADED.matcher(Files.readString(html))
                     .results()
@@ -80,8 +80,8 @@ class PackageContentsIT {
     @Test
     void theSiteSearchesAndDrawsDiagramsFromTheDisk(@TempDir Path profile) throws Exception {
         assertTrue(shown("search.html?q=how+do+I+restore+backups", profile)
-                .contains("<ol id=\"search-results\"><li><a href=\"node/docs/backup.html"));
-        assertTrue(shown("node/docs/vm-networking.html", profile).contains("<div class=\"mermaid\">"));
+                .contains("<ol id=\"search-results\"><li><a href=\"docs/backup.html"));
+        assertTrue(shown("docs/vm-networking.html", profile).contains("<div class=\"mermaid\">"));
     }
 
     /** A page of the site, after its scripts have run. */

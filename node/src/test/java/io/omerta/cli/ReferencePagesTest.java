@@ -17,7 +17,7 @@ class ReferencePagesTest {
     @Test
     void theCommandReferenceIsCurrent() throws IOException {
         assertCurrent(
-                "node/docs/command-reference.md",
+                "docs/command-reference.md",
                 CommandReference.page(
                         Omerta.commandLine(Transcript.ofFiles().terminal()).getCommandSpec()));
     }
@@ -26,9 +26,9 @@ class ReferencePagesTest {
     void theKeyReferenceIsCurrent() throws IOException {
         Map<String, String> pages = KeyReference.pages(new JsonMapper().readTree(Schema.jsonSchema(List.of())));
         for (Map.Entry<String, String> page : pages.entrySet()) {
-            assertCurrent("scenarios/docs/" + page.getKey(), page.getValue());
+            assertCurrent("docs/" + page.getKey(), page.getValue());
         }
-        try (Stream<Path> files = Files.list(Project.ROOT.resolve("scenarios/docs/keys"))) {
+        try (Stream<Path> files = Files.list(Project.ROOT.resolve("docs/keys"))) {
             assertIterableEquals(
                     List.of(),
                     files.filter(file -> !pages.containsKey("keys/" + file.getFileName()))

@@ -23,7 +23,7 @@ class SimulatorPageIT {
 
     @Test
     void theExamplesEventsHappenInTheOrderShown() throws IOException {
-        String page = Files.readString(Project.ROOT.resolve("scenarios/docs/simulator.md"));
+        String page = Files.readString(Project.ROOT.resolve("docs/simulator.md"));
         Files.writeString(folder.resolve("race.py"), blocks(page, "python").get(0));
         Path scenario = Files.writeString(
                 folder.resolve("race.yaml"), blocks(page, "yaml").get(0));

@@ -26,7 +26,7 @@ class TutorialTest {
     @TestFactory
     Stream<DynamicTest> everyCommandEndsAsItSays() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        Matcher command = COMMAND.matcher(Files.readString(Project.ROOT.resolve("scenarios/docs/tutorial.md")));
+        Matcher command = COMMAND.matcher(Files.readString(Project.ROOT.resolve("docs/tutorial.md")));
         while (command.find()) {
             int code = command.group(2) == null ? 0 : Integer.parseInt(command.group(2));
             String line = command.group(1);

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "paper",
         description =
                 "Recompute the results in a Markdown page. Its tables, figures and numbers come from its scenarios.",
-        footer = "%nExample: omerta paper sim-economics/docs/paper.md",
+        footer = "%nExample: omerta paper docs/paper.md",
         sortOptions = false)
 public final class PaperCommand implements Callable<Integer> {
     private final Terminal terminal;

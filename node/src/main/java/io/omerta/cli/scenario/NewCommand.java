@@ -109,9 +109,9 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     template == Template.TRADER
                             ? "the template trader is written in Python; leave out --language, or see "
-                                    + home().resolve("sim-economics/docs/nodes.md") + " for traders in Java"
+                                    + home().resolve("docs/nodes.md") + " for traders in Java"
                             : "the template register is written in Python; leave out --language, or see "
-                                    + home().resolve("scenarios/docs/histories.md") + " for clients in Java");
+                                    + home().resolve("docs/histories.md") + " for clients in Java");
         }
         if (language == Language.JAVA
                 && ServiceLoader.load(WorkloadKinds.class).stream()
@@ -147,7 +147,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("wrote " + folder.resolve("model.py") + " and " + scenario);
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
-        showPages("scenarios/docs/register.md");
+        showPages("docs/register.md");
     }
 
     private void writeTrader(Path folder) throws IOException {
@@ -158,7 +158,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out()
                 .println("search for a stronger attack with: " + RunCommandLine.of("redteam", scenario)
                         + " --attempts 100");
-        showPages("sim-economics/docs/traders.md");
+        showPages("docs/traders.md");
     }
 
     private void writePython(Path folder) throws IOException {
@@ -170,7 +170,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
         terminal.out().println("figure.py needs: pip install pandas matplotlib " + home().resolve("node/python"));
-        showPages("scenarios/docs/python-models.md");
+        showPages("docs/python-models.md");
     }
 
     private static Path home() {
@@ -183,7 +183,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
         terminal.out().println("run it with: " + RunCommandLine.of("run", folder.resolve("scenario.yaml")));
         terminal.out().println("to test it and build a jar: mvn -f " + folder + " package");
-        showPages("scenarios/docs/own-models.md", "javadoc/index.html");
+        showPages("docs/own-models.md", "javadoc/index.html");
     }
 
     void showPages(String... pages) {

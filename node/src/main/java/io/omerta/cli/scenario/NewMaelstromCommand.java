@@ -80,7 +80,7 @@ final class NewMaelstromCommand implements Callable<Integer> {
         }
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("search for a failure with: " + RunCommandLine.of("hunt", scenario));
-        parent.showPages("scenarios/docs/maelstrom.md");
+        parent.showPages("docs/maelstrom.md");
         return CliExit.HELD.code();
     }
 

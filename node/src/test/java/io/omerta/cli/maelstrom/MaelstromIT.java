@@ -62,7 +62,7 @@ class MaelstromIT {
 
     @Test
     void theGuideGoesFromASolutionToAReplayedFailure() throws IOException {
-        String command = Files.readAllLines(Path.of("../scenarios/docs", PAGE)).stream()
+        String command = Files.readAllLines(Path.of("../docs", PAGE)).stream()
                 .filter(line -> line.startsWith("$ omerta new "))
                 .findFirst()
                 .orElseThrow()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of the page on files of a run read a sweep. */
 class ResultTablesTest {
-    private static final Path PAGE = Path.of("..", "scenarios", "docs", "results.md");
+    private static final Path PAGE = Path.of("../docs", "results.md");
 
     private static final String SWEEP = SmallScenario.GOSSIP
             + """

@@ -33,7 +33,7 @@ class ShippedAttacksIT {
                 folder, "suite", ATTACKS.toString(), "--no-pictures", "--out=" + folder, "--baseline=" + BASELINE);
 
         assertEquals(
-                trials(BASELINE), trials(folder.resolve("latest")), "renew the baseline; see scenarios/docs/ci.md");
+                trials(BASELINE), trials(folder.resolve("latest")), "renew the baseline; see docs/ci.md");
         assertTrue(out.contains("retired and not run (the report says why): A1"), out);
     }
 

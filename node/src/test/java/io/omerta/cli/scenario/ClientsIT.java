@@ -180,7 +180,7 @@ class ClientsIT {
 
     @Test
     void thePluginOfTheManualHoldsUnderCrashesButNotUnderDuplicates() throws IOException {
-        String page = Files.readString(Path.of("../scenarios/docs/histories.md"));
+        String page = Files.readString(Path.of("../docs/histories.md"));
         String[] blocks = page.substring(page.indexOf("## In Java")).split("```\\w*\n");
         user.write("Tally.java", blocks[1]);
         user.write("s.yaml", "schema_version: 2\nreplications: 2\n" + blocks[3]);

@@ -77,7 +77,7 @@ class RegisterGuideIT {
 
     /** Applies one of the page's diffs. */
     private static String patched(String model, int number) throws IOException {
-        String page = Files.readString(Path.of("../scenarios/docs", PAGE));
+        String page = Files.readString(Path.of("../docs", PAGE));
         List<String> diff = page.split("```diff\n", -1)[number + 1]
                 .lines()
                 .takeWhile(line -> !line.equals("```"))

@@ -69,7 +69,7 @@ public record Workspace(Path folder) {
 
     /** Compares output with the lines that a page shows below a command, where "..." stands for any text. */
     public static void assertShown(String page, String command, String output) throws IOException {
-        List<String> shown = Files.readAllLines(Path.of("../scenarios/docs", page)).stream()
+        List<String> shown = Files.readAllLines(Path.of("../docs", page)).stream()
                 .dropWhile(line -> !line.startsWith("$ omerta " + command))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("$") && !line.startsWith("```"))

@@ -129,7 +129,7 @@ class NodeConfigTest {
     /** {@code -Domerta.update=true} rewrites the table. */
     @Test
     void theManualListsEveryKey() throws IOException {
-        Path page = Path.of("docs", "configuration.md");
+        Path page = Path.of("../docs", "configuration.md");
         String rows = ConfigKey.all().stream()
                 .map(key -> "| "
                         + String.join(

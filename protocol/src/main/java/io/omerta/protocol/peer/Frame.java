@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message as it travels between two peers: one byte that says what it is, and the payload. See
- * {@code protocol/docs/encoding.md}.
+ * {@code docs/encoding.md}.
  *
  * @param content not looked at
  */

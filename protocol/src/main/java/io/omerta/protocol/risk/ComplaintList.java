@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * All present complaints of one member, signed together. A list replaces those with lower numbers, so a member takes a bounded space,
- * withdraws a complaint by leaving it out, and a replay changes nothing. See {@code protocol/docs/encoding.md}.
+ * withdraws a complaint by leaving it out, and a replay changes nothing. See {@code docs/encoding.md}.
  *
  * @param complaints the oldest first; each about another provider, and none about the accuser
  */

@@ -13,7 +13,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 
 /**
- * A request or an answer in the {@link ComplaintExchange}. See {@code protocol/docs/encoding.md}.
+ * A request or an answer in the {@link ComplaintExchange}. See {@code docs/encoding.md}.
  *
  * @param epoch a number that the sender changes whenever it forgets what the receiver has announced
  * @param held lists that the sender announces; in a request only

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublishedDefectsTest {
     private static final int STATES_MAX = 60_000;
     private static final Bounds BOUNDS = new Bounds(STATES_MAX, 30);
-    private static final Path PAGE = Path.of("docs", "holes.md");
+    private static final Path PAGE = Path.of("../docs", "holes.md");
 
     static List<Hole> holes() {
         return Stream.of(EscrowHoles.all(), CabalHoles.all())

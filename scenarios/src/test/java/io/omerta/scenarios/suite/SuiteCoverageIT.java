@@ -84,7 +84,7 @@ class SuiteCoverageIT {
 
     @Test
     void everyGuaranteeNamesAControlOnFullNodesOfVersion2() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("docs", "guarantees-v2.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("../docs", "guarantees-v2.md")).stream()
                 .dropWhile(line -> !line.startsWith("| you are"))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)

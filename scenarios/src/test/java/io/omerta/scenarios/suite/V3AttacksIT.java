@@ -107,7 +107,7 @@ class V3AttacksIT {
     @Test
     void theRowsOfTheGuaranteesAreTheControlsAndCoverEveryDefence() throws IOException {
         Set<String> rows = new TreeSet<>();
-        Files.readAllLines(Path.of("docs", "guarantees.md")).stream()
+        Files.readAllLines(Path.of("../docs", "guarantees.md")).stream()
                 .dropWhile(line -> !line.startsWith("| you are"))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The built-in checkers; scenarios/docs/histories.md defines their properties. */
+/** The built-in checkers; docs/histories.md defines their properties. */
 public final class Checkers {
     /** A register, or one for each key, that holds null at first. */
     public static final Checker LINEARIZABLE = new Checker(

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * What a {@link Warning} is about. Programs match on these names, so none is renamed or removed; later releases may add some. Each is
- * explained in scenarios/docs/results.md, which also says which of them make a run inconclusive.
+ * explained in docs/results.md, which also says which of them make a run inconclusive.
  */
 public enum WarningId {
     // The scenario and its files.

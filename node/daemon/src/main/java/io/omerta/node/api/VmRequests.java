@@ -3,7 +3,7 @@ package io.omerta.node.api;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The requests about VMs, as node/docs/local-api.md describes them. An {@code id} is that of a VM, or its start. */
+/** The requests about VMs, as docs/local-api.md describes them. An {@code id} is that of a VM, or its start. */
 public final class VmRequests {
     /** The default of a limit in micros. */
     public static final String NO_LIMIT = "" + Long.MAX_VALUE;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where a peer says that it is, signed by it, so that others can pass it on. The canonical encoding is that of {@code
- * protocol/docs/encoding.md}: a list of the statement, itself a list of the fields in this order, and the signature.
+ * docs/encoding.md}: a list of the statement, itself a list of the fields in this order, and the signature.
  *
  * @param machineKey public X25519 key of its machine
  * @param addresses at most {@link #ADDRESSES_MAX}

@@ -1,6 +1,6 @@
 package io.omerta.node.mesh;
 
-/** Layout of the datagrams of wire version 4; numbers are most significant byte first. See {@code node/docs/wire.md}. */
+/** Layout of the datagrams of wire version 4; numbers are most significant byte first. See {@code docs/wire.md}. */
 final class Datagram {
     /** "OMR" and the version. */
     static final int MAGIC = 0x4f4d5204;

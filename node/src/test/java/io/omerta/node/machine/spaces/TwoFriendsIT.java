@@ -132,7 +132,7 @@ class TwoFriendsIT {
     /** Returns the number of commands. In the output shown, "..." stands for any text. */
     private int follow(String page, int firstBlock, int blocks) throws Exception {
         List<String> lines = BLOCK.matcher(
-                        Files.readString(Project.ROOT.resolve("node/docs").resolve(page)))
+                        Files.readString(Project.ROOT.resolve("docs").resolve(page)))
                 .results()
                 .skip(firstBlock)
                 .limit(blocks)

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Draws that whoever knows the seed can repeat, such as the choice of witnesses. The algorithm is part of the protocol, see
- * {@code protocol/docs/encoding.md}: SHA-256 in counter mode, numbers below a bound by rejection, samples by the beginning
+ * {@code docs/encoding.md}: SHA-256 in counter mode, numbers below a bound by rejection, samples by the beginning
  * of a Fisher-Yates shuffle.
  */
 public final class SeededSampling {

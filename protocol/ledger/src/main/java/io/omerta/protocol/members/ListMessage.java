@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of comparing member lists. See {@code protocol/docs/encoding.md}.
+ * One step of comparing member lists. See {@code docs/encoding.md}.
  *
  * @param step unknown ones are ignored
  * @param serial counts the changes at the sender of an offer; the answer repeats it

@@ -20,7 +20,7 @@ class WarningIdsTest {
 
     @Test
     void theManualExplainsEveryIdAndNoOther() throws IOException {
-        String page = Files.readString(Path.of("docs", "results.md"));
+        String page = Files.readString(Path.of("../docs", "results.md"));
         Map<Boolean, List<String>> ids = Stream.of(WarningId.values())
                 .collect(Collectors.partitioningBy(
                         id -> Validity.isVerdict(new Warning(id, "")),

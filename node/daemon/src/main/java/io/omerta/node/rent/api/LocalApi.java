@@ -32,7 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
+/** The versioned interface for programs (docs/local-api.md). It adds what the command line does in its own process. */
 final class LocalApi {
     /**
      * How far the node has started.

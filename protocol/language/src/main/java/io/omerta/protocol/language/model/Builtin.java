@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
 
 /**
  * The functions that need no declaration. Their names may be written in any case. What they compute is specified in
- * {@code protocol/docs/semantics.md}.
+ * {@code docs/semantics.md}.
  */
 @API(status = API.Status.STABLE)
 public enum Builtin {

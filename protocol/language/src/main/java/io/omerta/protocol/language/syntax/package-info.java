@@ -1,7 +1,7 @@
 /**
  * From text to tree: {@link io.omerta.protocol.language.syntax.Lexer} cuts the text into tokens, {@link
  * io.omerta.protocol.language.syntax.Parser} builds the {@link io.omerta.protocol.language.tree tree}. The grammar is
- * specified in {@code protocol/docs/language.md}.
+ * specified in {@code docs/language.md}.
  *
  * <p>The parser is written by hand: recursive descent, with precedence climbing (Richards and Whitby-Strevens, "BCPL",
  * 1979) for binary operators. A generated one would fit worse in three ways. The grammar has no separators, so whether

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The entries of {@code docs/diagnostics.md} are what they say they are. */
 class DiagnosticsDocumentTest {
-    private static final Path DOCUMENT = Path.of("../docs", "diagnostics.md");
+    private static final Path DOCUMENT = Path.of("../../docs", "diagnostics.md");
 
     private static final Pattern ENTRY = Pattern.compile(
             """

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** The examples of {@code docs/language.md}: its fenced blocks that name a language. */
 public final class SpecificationExamples {
-    private static final Path SPECIFICATION = Path.of("../docs", "language.md");
+    private static final Path SPECIFICATION = Path.of("../../docs", "language.md");
     private static final Pattern BLOCK = Pattern.compile("^```(\\S+)\\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
     private SpecificationExamples() {}

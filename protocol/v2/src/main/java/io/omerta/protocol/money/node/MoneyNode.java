@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ledger of protocol v2 at one node. What it offers beyond {@link PeerLedger} is for v2's adapters only. The rules are in
  * {@link Ledger}, {@link OwnSignatures}, {@link Risk}, {@link Gossip} and {@link CatchUp};
- * {@link Router} connects them. {@code protocol/docs/money-v2.md} names the class of each rule.
+ * {@link Router} connects them. {@code docs/money-v2.md} names the class of each rule.
  */
 public final class MoneyNode implements PeerLedger {
     /** The time between two ticks. */

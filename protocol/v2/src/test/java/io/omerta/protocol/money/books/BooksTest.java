@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The vectors of {@code protocol/docs/money-v2.md}, and what must not happen to any books. */
+/** The vectors of {@code docs/money-v2.md}, and what must not happen to any books. */
 class BooksTest {
     private static final long CREDIT = 1_000_000;
     private static final long HOUR = 3_600;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The same rules without any memory but what was heard and when: all is recomputed for each question, as it is written in {@code
- * protocol/docs/money-v2.md}. Slow, and short enough to be read beside that page.
+ * docs/money-v2.md}. Slow, and short enough to be read beside that page.
  */
 final class RecomputedBooks {
     private static final long NEVER = Long.MAX_VALUE / 4;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes a field in the header of an envelope and leaves the signature as it was. See {@code protocol/docs/encoding.md}. */
+/** Changes a field in the header of an envelope and leaves the signature as it was. See {@code docs/encoding.md}. */
 final class EnvelopeSplice {
     static final int SESSION = 2;
     static final int SEQUENCE = 8;
