@@ -58,6 +58,7 @@
     <module>node/http</module>
     <module>scenarios</module>
     <module>node/mesh</module>
+    <module>node/importer</module>
     <module>node/daemon</module>
     <module>node</module>
   </modules>
@@ -132,6 +133,7 @@
       <dependency><groupId>io.omerta</groupId><artifactId>sim-economics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>node-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version></dependency>

@@ -23,6 +23,7 @@
   <dependencies>
     <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>node-importer</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>

@@ -33,6 +33,7 @@
       <dependency><groupId>io.omerta</groupId><artifactId>sim-economics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>node-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version></dependency>

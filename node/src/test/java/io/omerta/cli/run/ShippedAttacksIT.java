@@ -32,8 +32,7 @@ class ShippedAttacksIT {
         String out = LongSimulation.output(
                 folder, "suite", ATTACKS.toString(), "--no-pictures", "--out=" + folder, "--baseline=" + BASELINE);
 
-        assertEquals(
-                trials(BASELINE), trials(folder.resolve("latest")), "renew the baseline; see docs/ci.md");
+        assertEquals(trials(BASELINE), trials(folder.resolve("latest")), "renew the baseline; see docs/ci.md");
         assertTrue(out.contains("retired and not run (the report says why): A1"), out);
     }
 

@@ -81,8 +81,7 @@ public final class Paper {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
         if (!MARK.matcher(text).find()) {
-            throw new InvalidInputException(
-                    page + " marks no table, figure or value; docs/nodes.md shows how");
+            throw new InvalidInputException(page + " marks no table, figure or value; docs/nodes.md shows how");
         }
         List<String> lines = new ArrayList<>();
         boolean isCode = false;
