@@ -14,12 +14,14 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.execute.FailedRun;
 import io.omerta.scenarios.run.execute.HeapWatch;
 import io.omerta.scenarios.run.execute.InconclusiveRun;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +47,8 @@ final class Failures {
             return invalidInput(invalid);
         }
         String command = failure.getCommandLine().getCommandSpec().qualifiedName();
-        print(RetiredArguments.refusal(command, arguments)
+        print(RemovedNames.argument(command.replaceFirst("^\\S+ ?", ""), List.of(arguments))
+                .map(row -> "\"omerta " + row.name() + "\" was removed: " + row.successor())
                 .orElseGet(() -> reason(failure) + "; try \"" + command + " --help\""));
         return CliExit.INVALID_INPUT.code();
     }

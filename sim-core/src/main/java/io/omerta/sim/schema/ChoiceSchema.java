@@ -72,7 +72,7 @@ public record ChoiceSchema<T>(Map<String, T> options) implements SchemaNode<T> {
             reading.problem(
                     node.span(),
                     "unknown value \"" + NumberSchema.shortened(scalar.text()) + "\" for " + reading.label(),
-                    NearestMatch.hint(scalar.text(), options.keySet()));
+                    reading.hint(scalar.text(), NearestMatch.hint(scalar.text(), options.keySet())));
             return null;
         }
         return new Bound<>(value, Resolved.text(scalar.text()));

@@ -32,7 +32,10 @@ public record IntegerSchema(long min, long max) implements SchemaNode<Long> {
             return null;
         }
         if (value.compareTo(BigInteger.valueOf(min)) < 0 || value.compareTo(BigInteger.valueOf(max)) > 0) {
-            reading.problem(node.span(), reading.label() + " must be " + summary() + "; this is " + value, "");
+            reading.problem(
+                    node.span(),
+                    reading.label() + " must be " + summary() + "; this is " + value,
+                    reading.hint(text, ""));
             return null;
         }
         return new Bound<>(value.longValueExact(), new Resolved.Value(value.toString()));
@@ -62,6 +65,9 @@ public record IntegerSchema(long min, long max) implements SchemaNode<Long> {
     public String summary() {
         if (min == Long.MIN_VALUE && max == Long.MAX_VALUE) {
             return "a whole number of at most 64 bits";
+        }
+        if (min == max) {
+            return Long.toString(min);
         }
         return max == Long.MAX_VALUE ? "a whole number, at least " + min : "a whole number from " + min + " to " + max;
     }

@@ -36,7 +36,11 @@ public record NamedFile<T>(String noun, String folder, List<String> shipped, Sch
             reading.problem(
                     span,
                     "unknown " + noun + " \"" + nameOrPath + "\"",
-                    NearestMatch.hint(nameOrPath, shipped) + ", or the path of a " + noun + " file");
+                    RemovedNames.named(RemovedNames.Kind.CHALLENGE, nameOrPath)
+                            .filter(row -> noun.equals(ChoiceSchema.word(row.kind())))
+                            .map(RemovedNames.Row::hint)
+                            .orElseGet(() ->
+                                    NearestMatch.hint(nameOrPath, shipped) + ", or the path of a " + noun + " file"));
             return null;
         }
         String name = isPath ? nameOrPath : inputName(nameOrPath);

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -254,13 +255,20 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
         if (tagKey != null) {
             allowed.add(0, tagKey);
         }
+        YamlNode.Entry tag = tagKey == null ? null : mapping.find(tagKey);
+        String type = tag != null && tag.value() instanceof YamlNode.Scalar word ? word.text() : "";
         boolean known = true;
         for (YamlNode.Entry entry : mapping.entries()) {
-            if (!allowed.contains(entry.key())) {
+            if (allowed.contains(entry.key())) {
+                continue;
+            }
+            Optional<RemovedNames.Row> removed =
+                    RemovedNames.key(type, reading.at(entry.key()).path());
+            if (removed.isEmpty() || !removed.get().ignores(entry.value())) {
                 reading.problem(
                         entry.keySpan(),
                         "unknown key \"" + NumberSchema.shortened(entry.key()) + "\" in " + reading.label(),
-                        NearestMatch.hint(entry.key(), allowed));
+                        removed.map(RemovedNames.Row::hint).orElseGet(() -> NearestMatch.hint(entry.key(), allowed)));
                 known = false;
             }
         }

@@ -57,4 +57,9 @@ public record Reading(
     void mismatch(YamlNode node, SchemaNode<?> expected, String hint) {
         problem(node.span(), label() + " must be " + expected.summary() + "; this is " + node.kind(), hint);
     }
+
+    /** What to say of an unknown value here: its successor if it was removed, else the usual hint. */
+    public String hint(String value, String usual) {
+        return RemovedNames.value(path, value).map(RemovedNames.Row::hint).orElse(usual);
+    }
 }

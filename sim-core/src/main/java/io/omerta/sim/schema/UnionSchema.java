@@ -82,7 +82,7 @@ public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends
                     scalar.span(),
                     "unknown value \"" + NumberSchema.shortened(scalar.text()) + "\" for "
                             + reading.at(tag).label(),
-                    NearestMatch.hint(scalar.text(), names()));
+                    reading.at(tag).hint(scalar.text(), NearestMatch.hint(scalar.text(), names())));
             return null;
         }
         Bound<? extends T> bound = kind.schema().read(node, reading, tag);

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load.yaml;
 
 import io.omerta.protocol.text.Utf8;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,7 +110,13 @@ public record TextFile(String text, String sha256) {
                         "the file has " + size + " bytes; a " + kind + " may have at most " + most + inThisHeap());
             }
         } catch (NoSuchFileException e) {
-            throw new Unreadable(file, "", "no such file" + nearest(file, elsewhere));
+            throw new Unreadable(
+                    file,
+                    "",
+                    "no such file"
+                            + RemovedNames.scenario(file)
+                                    .map(row -> "; " + row.hint())
+                                    .orElseGet(() -> nearest(file, elsewhere)));
         } catch (AccessDeniedException e) {
             throw new Unreadable(file, "", "no permission to read this file");
         } catch (IOException e) {

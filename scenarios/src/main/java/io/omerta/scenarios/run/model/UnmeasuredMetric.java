@@ -13,6 +13,7 @@ import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.network.client.ServiceModel;
 import io.omerta.sim.network.workload.Agreement;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.stats.Observation;
 import java.util.Collection;
@@ -193,8 +194,11 @@ public final class UnmeasuredMetric {
             Scenario scenario, Collection<String> properties, String place, Set<String> judged) {
         for (String property : properties) {
             if (!judged.contains(property)) {
-                throw new InvalidInputException(scenario.inputs().get(0).path() + ": unknown property \"" + property
-                        + "\" in " + place + "; " + NearestMatch.hint(property, judged));
+                throw new InvalidInputException(
+                        scenario.inputs().get(0).path() + ": unknown property \"" + property + "\" in " + place + "; "
+                                + RemovedNames.named(RemovedNames.Kind.PROPERTY, property)
+                                        .map(RemovedNames.Row::hint)
+                                        .orElseGet(() -> NearestMatch.hint(property, judged)));
             }
         }
     }
@@ -258,12 +262,14 @@ public final class UnmeasuredMetric {
         return "unknown metric \"" + metric + "\" in " + place;
     }
 
-    /** Every metric that there is, the nearest first. */
+    /** The successor of a removed metric; else every metric that there is, the nearest first. */
     private static String hint(String metric, Collection<String> measured) {
-        return NearestMatch.of(metric, measured)
-                        .map(match -> "did you mean \"" + match + "\"? ")
-                        .orElse("")
-                + "allowed: " + String.join(", ", measured);
+        return RemovedNames.named(RemovedNames.Kind.METRIC, metric)
+                .map(RemovedNames.Row::hint)
+                .orElseGet(() ->
+                        NearestMatch.of(metric, measured)
+                                        .map(match -> "did you mean \"" + match + "\"? ")
+                                        .orElse("") + "allowed: " + String.join(", ", measured));
     }
 
     /**

@@ -30,7 +30,7 @@ public final class Source {
     }
 
     /** Whether it is an argument, which has no line numbers worth showing. */
-    boolean isArgument() {
+    public boolean isArgument() {
         return argument;
     }
 
