@@ -45,10 +45,6 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is in debt, and can neither pay nor rent; see omerta node status"}
-      - alert: OmertaReserveAbuse
-        expr: omerta_reserve_finding_credits{violation="true"} > 0
-        labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has found abuse of a reserve; see omerta node status"}
       - alert: OmertaCompaction
         expr: increase(omerta_compaction_failures_total[2h]) > 0
         labels: {severity: warning}

@@ -2,7 +2,7 @@ import os
 
 import pytest
 
-from omerta import Node, OmertaError
+from omerta import Node
 
 
 @pytest.fixture
@@ -120,17 +120,6 @@ def test_jobs_are_listed_and_offers_and_results_name_a_provider_alike(fake, view
 
     for each in (node.offers()[0], job.status().results[0]):
         assert (each.provider_id, each.provider_name) == ("00112233aabbccdd", "lab")
-
-
-def test_a_node_of_release_0_4_lists_its_jobs_too(fake):
-    jobs = [{"id": "b", "since": "2027-01-03T11:00:00.500Z"}, {"id": "a", "since": "2027-01-03T11:00:00Z"}]
-    fake.answers["swarm_list"] = lambda request: [{"done": {"jobs": jobs}}]
-    fake.answers["job_list"] = lambda request: [{"error": 'this node knows no command "job_list"'}]
-    assert [job.id for job in Node(fake.folder).jobs()] == ["a", "b"]
-
-    fake.answers["job_list"] = lambda request: [{"error": "the disk is broken"}]
-    with pytest.raises(OmertaError, match="broken"):
-        Node(fake.folder).jobs()
 
 
 def test_inputs_are_cached_only_on_request(fake, view):

@@ -165,14 +165,7 @@ class Node:
 
     def jobs(self) -> list[Job]:
         """Return the jobs of the last 30 days, in the order in which they were submitted."""
-        try:
-            jobs = ask(self._socket, "job_list")["jobs"]
-        except OmertaError as error:
-            if 'knows no command "job_list"' not in str(error):
-                raise
-            # A node of release 0.4 lists them by the command that "omerta swarm list" sends.
-            jobs = ask(self._socket, "swarm_list", ends=2**31 - 1)["jobs"]
-            jobs.sort(key=lambda each: datetime.fromisoformat(each["since"]))
+        jobs = ask(self._socket, "job_list")["jobs"]
         return [Job(self._socket, each["id"]) for each in jobs]
 
     def pool(

@@ -30,9 +30,8 @@ final class HelpLayout {
             new Audience("Pay and get paid", List.of("wallet", "pay", "history", "trust", "tx")),
             new Audience("Provide VMs", List.of("machines", "pause", "resume")),
             new Audience("Manage members", List.of("members", "invite", "admit", "expel", "handover", "rekey")),
-            new Audience("Manage the ledger", List.of("witnesses", "supply")),
-            new Audience("Diagnose and recover", List.of("doctor", "backup", "restore", "repair", "replay", "chain")),
-            new Audience("Networks on the earlier protocol v2", List.of("migrate", "money")));
+            new Audience("Manage the ledger", List.of("witnesses", "supply", "migrate")),
+            new Audience("Diagnose and recover", List.of("doctor", "backup", "restore", "repair", "replay", "chain")));
 
     private HelpLayout() {}
 

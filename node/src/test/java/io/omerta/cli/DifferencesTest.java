@@ -11,14 +11,12 @@ import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.peer.NodeLimits;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.schema.ChoiceSchema;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,13 +34,6 @@ class DifferencesTest {
 
     private static final NetworkTerms TERMS = NetworkTerms.created(
             new Appointment(PeerId.of(new byte[PeerId.BYTES]), "key"), 1, GracePeriod.DEFAULT, Map.of());
-
-    private static PeerLimits live(NodeConfig config) throws ReflectiveOperationException {
-        Method limits = Class.forName("io.omerta.node.service.NodeSettings")
-                .getDeclaredMethod("ofPeer", NodeConfig.class, NetworkTerms.class);
-        limits.setAccessible(true);
-        return (PeerLimits) limits.invoke(null, config, TERMS);
-    }
 
     private static String ids(List<TransactionSpec> transactions) {
         return transactions.stream()
@@ -98,7 +89,6 @@ class DifferencesTest {
         rows.put("`workload.delivery`", ChoiceSchema.word(defaults.delivery()) + " | repeated |");
 
         assertEquals(rows, table());
-        assertEquals(NodeLimits.V3, live(config), "the limits of simulated nodes");
         assertEquals(MeshSettings.DEFAULT.connectionsMax(), NodeLimits.V3.chainsMax());
     }
 

@@ -194,7 +194,7 @@ public final class ComparedScenario {
                 offices.steward(),
                 offices.witnesses(),
                 sessions.accounts().balanceMicros(),
-                new GracePeriod(LedgerSpec.graceDays(sessions.metered().graceDays()), 0),
+                new GracePeriod(LedgerSpec.graceDays(sessions.metered().graceDays())),
                 parameters(sessions.protocol().known()),
                 simulated.timeMillis());
     }

@@ -14,11 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds peers to the member list and to the receivers of a reserve, or removes them. */
+/** Adds peers to the member list , or removes them. */
 @Command(
         name = "admit",
-        description =
-                "Put peers on the member list, and create their grants. Only the steward signs that list. Under protocol v2 they receive portions from the reserve of the node that admits them.",
+        description = "Put peers on the member list, and create their grants. Only the steward signs that list. ",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {

@@ -72,12 +72,6 @@ final class NodeAskCommand implements Callable<Integer> {
                     .description("Withdraw the offer, and stop when the last hosted VM has ended.")
                     .build());
         }
-        if (question == NodeQuestion.WALLET) {
-            spec.addOption(CommandLine.Model.OptionSpec.builder("--spend-disputed")
-                    .description(
-                            "Protocol v2: allow the income that is disputed now to be spent. Some members will not confirm those payments.")
-                    .build());
-        }
         if (question == NodeQuestion.INVITE) {
             spec.addOption(CommandLine.Model.OptionSpec.builder("--open-port")
                     .description(NewNodeOptions.OPEN_PORT)
@@ -138,7 +132,7 @@ final class NodeAskCommand implements Callable<Integer> {
             case PING -> new NodeRequests.Ping(argument);
             case TX -> new NodeRequests.Tx(argument);
             case CHAIN -> new NodeRequests.Blocks(given == null ? NodeRequests.Blocks.USUAL : blocks(given));
-            case WALLET -> new LedgerRequests.Wallet(!json, has.test("--spend-disputed"));
+            case WALLET -> new LedgerRequests.Wallet();
             case TRUST -> new NodeRequests.Trust(argument);
             case INVITE -> new NodeRequests.NewInvite(
                     argument, has.test("--open-port"), NodeRequests.NewInvite.USUAL_HOURS);

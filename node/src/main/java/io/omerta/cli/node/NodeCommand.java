@@ -29,7 +29,6 @@ public final class NodeCommand extends CommandGroup {
                 .addSubcommand(new NodeSupplyCommand(terminal))
                 .addSubcommand(new NodeAdmitCommand(terminal))
                 .addSubcommand(new NodeExpelCommand(terminal))
-                .addSubcommand(new NodeMoneyCommand(terminal))
                 .addSubcommand(new NodeMigrateCommand(terminal))
                 .addSubcommand(new NodeMachinesCommand(terminal))
                 .addSubcommand(OfferPauseCommand.pause(terminal))

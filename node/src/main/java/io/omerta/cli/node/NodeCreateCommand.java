@@ -7,7 +7,6 @@ import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.service.GrantFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -25,6 +24,8 @@ import picocli.CommandLine.Option;
         description = "Create a new network and its first node, which is its steward.",
         sortOptions = false)
 final class NodeCreateCommand implements Callable<Integer> {
+    static final String GRANT_CREDITS = "320";
+
     private final Terminal terminal;
 
     @Mixin
@@ -36,7 +37,7 @@ final class NodeCreateCommand implements Callable<Integer> {
     @Option(
             names = "--grant",
             paramLabel = "AMOUNT",
-            defaultValue = "" + Grant.V3_CREDITS,
+            defaultValue = GRANT_CREDITS,
             description =
                     "Credits that each admitted member gets once, the founder too (default: ${DEFAULT-VALUE}, for as many hours at the default price).")
     private String grant = "";
@@ -72,22 +73,11 @@ final class NodeCreateCommand implements Callable<Integer> {
     }
 
     private GracePeriod grace() {
-        GracePeriod grace;
         try {
-            grace = GracePeriod.parse(graceDays);
+            return GracePeriod.parse(graceDays);
         } catch (IllegalArgumentException e) {
-            throw new InvalidInputException(graceRule(), e);
+            throw new InvalidInputException("--grace: " + e.getMessage(), e);
         }
-        if (grace.days() < Network.GRACE_DAYS_MIN) {
-            throw new InvalidInputException(graceRule() + "; only protocol v2 had shorter ones. Use --grace "
-                    + Network.GRACE_DAYS_MIN + ", or leave it out");
-        }
-        return grace;
-    }
-
-    private String graceRule() {
-        return "--grace: a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
-                + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + graceDays + "\"";
     }
 
     /** What {@code create} and {@code join} say about the money. */

@@ -6,10 +6,8 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
-import io.omerta.node.peer.NetworkTerms;
-import io.omerta.node.service.AgreedTerms;
-import io.omerta.node.service.GrantFile;
 import io.omerta.node.service.InviteDetails;
+import io.omerta.node.service.TermsFile;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.time.Instant;
@@ -60,14 +58,13 @@ final class NodeJoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Invite read = invite();
-        NetworkTerms terms = AgreedTerms.of(read);
+        var unused = TermsFile.of(read); // refuses before anything is asked or written
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
         long grantMicros = InviteDetails.of(read).grantMicros();
         PeerId made = node.folder().joinNetwork(read, node.newPassphrase());
         NewNodeOptions.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
-        (terms.v3() == null ? new GrantFile(node.folder()).notice() : NodeCreateCommand.notice(grantMicros))
-                .forEach(terminal.out()::println);
+        NodeCreateCommand.notice(grantMicros).forEach(terminal.out()::println);
         ConnectionNotice.ofInvite(read.bootstrap(), terminal);
         return first.startIfAsked(node, terminal);
     }

@@ -57,14 +57,13 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--invite",
             paramLabel = "INVITE",
-            description =
-                    "An invite from a member. It supplies addresses and the network's terms, and the node trusts that member.")
+            description = "An invite from a member. It supplies addresses and the network's terms.")
     private @Nullable String invite;
 
     @Option(
             names = "--confirm",
             description =
-                    "End a running, restored node's wait for peers that have not answered. Under protocol v3 only a steward or witness waits. Under v2 payments wait, and if the node has forgotten one, the next is a double spend.")
+                    "End a running, restored node's wait for peers that have not answered. Only a steward or witness waits.")
     private boolean confirms;
 
     NodeRestoreCommand(Terminal terminal) {
@@ -72,7 +71,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (confirms) {
             return confirm();
         }
@@ -87,8 +86,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
                 members,
                 invite == null ? null : InviteLink.parse(invite, Instant.now()),
                 node.passphrase(),
-                NodeIdentityOptions.firstLine(sealFile),
-                terminal.err()::println);
+                NodeIdentityOptions.firstLine(sealFile));
         terminal.out().println("restored: " + node.folder().root());
         if (new OfferPause(node.folder().root()).isOn()) {
             terminal.out().println("offer: paused, as in the backup, until \"omerta node resume\"");

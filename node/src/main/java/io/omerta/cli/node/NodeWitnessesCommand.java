@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows or changes the witnesses of a network of protocol v3. */
+/** Shows or changes the witnesses of a network . */
 @Command(
         name = "witnesses",
         description = "Show the witnesses, whose testimony makes payments firm. On the steward, change them.",
@@ -60,7 +60,6 @@ final class NodeWitnessesCommand implements Callable<Integer> {
         if (replaces && peers.isEmpty()) {
             throw new InvalidInputException("--replace needs the witnesses to remove, as in --replace laptop");
         }
-        node.folder().requireV3("named witnesses");
         Request request = new LedgerRequests.Witnesses(peers, replaces, abandons);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();

@@ -20,14 +20,11 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.page.Call;
 import io.omerta.node.page.PageServer;
 import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.peer.NetworkTerms;
-import io.omerta.node.service.AgreedTerms;
 import io.omerta.node.service.InviteDetails;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.service.TermsFile;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.supply.Grant;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
@@ -115,25 +112,18 @@ final class SetupPage {
     private static JsonNode readInvite(Call call) {
         try {
             Invite invite = InviteLink.parse(call.text("invite"), Instant.now());
+            var unused = TermsFile.of(invite);
             Invite.Terms terms = invite.terms();
             ObjectNode answer = JSON.createObjectNode()
                     .put(
                             "inviter",
                             terms == null ? "" : ShortPeerId.of(terms.inviter()).hex())
-                    .put("grant", Amount.text(InviteDetails.of(invite).grantMicros()))
-                    .put("has_money", hasMoney(AgreedTerms.of(invite)));
+                    .put("grant", Amount.text(InviteDetails.of(invite).grantMicros()));
             invite.bootstrap().stream().map(BootstrapPeer::address).forEach(answer.putArray("addresses")::add);
             return answer;
         } catch (InvalidIdentityException | NodeRefusedException e) {
             return PageServer.problem("invite", String.valueOf(e.getMessage()));
         }
-    }
-
-    private static boolean hasMoney(NetworkTerms terms) {
-        NetworkTerms.Metered metered = terms.metered();
-        return terms.v3() != null
-                || (metered != null
-                        && metered.accountsMicros().values().stream().anyMatch(micros -> micros > 0));
     }
 
     private synchronized JsonNode make(Call call, boolean joins) throws IOException, InterruptedException {
@@ -149,15 +139,12 @@ final class SetupPage {
         if (folder.isVacant()) {
             ObjectNode answer = JSON.createObjectNode();
             ObjectNode problems = answer.putObject("problems");
-            JsonNode invite = joins ? readInvite(call) : JSON.createObjectNode().put("has_money", true);
+            JsonNode invite = joins ? readInvite(call) : JSON.createObjectNode();
             invite.path("problems").properties().forEach(each -> problems.set(each.getKey(), each.getValue()));
             String name = call.text("name").isBlank() ? "" : field(call, "name", ConfigKey.NAME.reader(), "", problems);
             OptionalLong price = OptionalLong.empty();
             if (call.flag("lends")) {
-                price = OptionalLong.of(
-                        invite.path("has_money").asBoolean()
-                                ? field(call, "price", ConfigKey.MACHINES_PRICE.reader(), 0L, problems)
-                                : 0);
+                price = OptionalLong.of(field(call, "price", ConfigKey.MACHINES_PRICE.reader(), 0L, problems));
                 if (!LendingChecks.run(folder).canLend()) {
                     problems.put(
                             "lends",
@@ -171,10 +158,7 @@ final class SetupPage {
             if (joins) {
                 folder.joinNetwork(InviteLink.parse(call.text("invite"), Instant.now()), passphrase);
             } else {
-                folder.createNetwork(
-                        passphrase,
-                        Amount.micros("" + Grant.V3_CREDITS),
-                        GracePeriod.parse("" + MoneyTerms.GRACE_DAYS));
+                folder.createNetwork(passphrase, Amount.micros(NodeCreateCommand.GRANT_CREDITS), GracePeriod.DEFAULT);
             }
             hasMadeNode = true;
             Map<ConfigKey<?>, String> keys = new FirstSettings(name, price, call.flag("open_port")).keys();

@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
-import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.service.V2Folder;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -42,7 +39,7 @@ class CommandsOnV3IT {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** These depend on the ledger in each option, so each option needs a call. */
-    private static final List<String> ABOUT_MONEY = List.of("wallet", "pay", "supply", "money", "witnesses", "history");
+    private static final List<String> ABOUT_MONEY = List.of("wallet", "pay", "supply", "witnesses", "history");
 
     private final Set<String> called = new TreeSet<>();
 
@@ -69,7 +66,7 @@ class CommandsOnV3IT {
         pay();
         rent();
         readTheWallet();
-        useOptionsOfV2();
+        raiseTheGrant();
         changeTheWitnesses();
         readMetricsAndThePage();
         maintain();
@@ -86,32 +83,6 @@ class CommandsOnV3IT {
         missing.removeAll(called);
         missing.removeIf(call -> call.matches(".* --(data|help)"));
         assertEquals(Set.of(), missing, "never called on protocol v3");
-    }
-
-    /** A script that reads these answers goes on working after its network has migrated. */
-    @Test
-    void theAnswersHaveEveryKeyOfProtocolV2() throws Exception {
-        long grantMicros = 160_000_000;
-        V2Folder.found(
-                network.folder("old"), 10 * grantMicros, Map.of(), 9 * grantMicros, grantMicros, GracePeriod.DEFAULT);
-        network.configure("old", "{kind: process}");
-        List<JsonNode> old = answers("old");
-        network.found("new");
-        List<JsonNode> current = answers("new");
-
-        for (int i = 0; i < old.size(); i++) {
-            Set<String> missing = keys(old.get(i));
-            missing.removeAll(keys(current.get(i)));
-            // These appear only with a reserve, or while something is amiss.
-            missing.removeAll(List.of("note", "reserve_audit", "locked_until"));
-            if (old.get(i).has("free_credits")) {
-                missing.remove("reserve_credits");
-            }
-            assertEquals(Set.of(), missing, current.get(i).toString());
-        }
-        run("old", "witnesses").refused("protocol v2", "omerta node migrate");
-        run("old", "history").refused("protocol v2", "omerta node migrate");
-        run("old", "pay", "old-member", "1", "--id", "x").refused("protocol v2");
     }
 
     @Test
@@ -152,39 +123,6 @@ class CommandsOnV3IT {
         run("ann", "pay", network.key("bob"), "40").succeeded();
         network.await("the debt is paid", () -> run("bob", pay).status() == 0);
         assertEquals("9.998", network.credits("bob", "free"));
-    }
-
-    private List<JsonNode> answers(String founder) throws Exception {
-        String member = founder + "-member";
-
-        network.start(founder);
-        network.join(member, founder);
-        network.await(
-                "the founder is ready",
-                () -> json(founder, "status").path("ready").asBoolean());
-        run(founder, "admit", network.key(member)).succeeded();
-        network.await(
-                "an audit",
-                () -> run(member, "supply", "--audit", network.key(founder)).status() != 3);
-        List<JsonNode> answers = List.of(
-                json(founder, "pay", network.key(member), "1"),
-                json(founder, "status"),
-                json(founder, "wallet"),
-                json(founder, "supply"),
-                json(founder, "trust", network.key(member) + "=5"),
-                json(member, "supply", "--audit", network.key(founder)));
-        network.close();
-        return answers;
-    }
-
-    /** Also those of the first row of each table. */
-    private static Set<String> keys(JsonNode answer) {
-        Set<String> keys = new TreeSet<>();
-        answer.properties().forEach(field -> {
-            keys.add(field.getKey());
-            field.getValue().path(0).fieldNames().forEachRemaining(column -> keys.add(field.getKey() + "." + column));
-        });
-        return keys;
     }
 
     private void found() throws Exception {
@@ -312,23 +250,8 @@ class CommandsOnV3IT {
         called.add("history --json");
     }
 
-    private void useOptionsOfV2() {
-        Stream.of(
-                        run("ann", "wallet", "--spend-disputed"),
-                        run("ann", "supply", "--confirm"),
-                        run("ann", "supply", "--reserve", "0"),
-                        run("ann", "supply", "--received", "bob=20"),
-                        run("ann", "money", "--grace", "14", "--hours", "5"),
-                        run("ann", "money", "--carry-over", "--without-absent", "--without-open"),
-                        run("bob", "money", network.invite("ann")))
-                .forEach(result -> assertFalse(result.field("note").isEmpty()));
-        run("ann", "supply", "--reserve", "5").refused("no reserve");
-        run("ann", "supply", "--target", "5").refused("no reserve");
-        run("ann", "supply", "--portion", "5").refused("no reserve");
-        run("ann", "pay", "bob", "1", "--from-reserve").refused("nothing was paid", "no reserve");
-        run("ann", "pay", "bob", "1", "--covers-split").refused("nothing was paid", "no reserve");
-        run("ann", "migrate", "--yes").refused("nothing to move");
-        run("ann", "money", "--grace", "20").refused("needs a new network");
+    private void raiseTheGrant() {
+        run("ann", "migrate", "--settle", "bob=1").refused("nothing to move");
         run("ann", "supply", "--grant", "99").refused("can only rise");
         run("bob", "supply", "--grant", "110").refused("only the steward");
 

@@ -87,7 +87,7 @@ class ExpelledProviderIT {
             network.start("bob");
             network.passUntil(
                     "bob trades again",
-                    () -> network.running("bob").peer().listening().isEmpty()
+                    () -> network.running("ann").troubles().isEmpty()
                             && network.running("ann")
                                     .peer()
                                     .book()

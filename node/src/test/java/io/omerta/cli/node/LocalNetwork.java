@@ -194,8 +194,7 @@ final class LocalNetwork implements AutoCloseable {
     void configure(String name, String machines) throws IOException {
         Files.writeString(
                 folder(name).config(),
-                "listen: {address: 127.0.0.1, port: 0}\nadmin: {http: off}\nstart: {listen: 0}\nmachines: " + machines
-                        + "\n");
+                "listen: {address: 127.0.0.1, port: 0}\nadmin: {http: off}\nmachines: " + machines + "\n");
     }
 
     /** Founds a network with {@code create}. Its steward does not run yet. */

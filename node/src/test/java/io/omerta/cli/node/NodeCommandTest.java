@@ -12,9 +12,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.service.NodeFolder;
-import io.omerta.node.service.V2Folder;
 import io.omerta.node.store.FileJournal;
-import io.omerta.protocol.supply.Grant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -97,7 +95,7 @@ class NodeCommandTest {
         assertEquals(3, node("chain", folder, "many"));
         assertEquals(0, node("wallet", folder, "--json"), transcript.err());
         assertEquals(
-                "" + Grant.V3_CREDITS,
+                "320",
                 new JsonMapper().readTree(transcript.out()).path("free_credits").asText());
         assertEquals(3, node("pay", folder, "1234567812345678", "5"));
         assertTrue(transcript.err().startsWith("error: no peer \"1234567812345678\" is known"), transcript.err());
@@ -116,10 +114,10 @@ class NodeCommandTest {
         Thread thread = started(folder, exits);
         assertEquals(0, node("invite", folder, "127.0.0.1:9999"), transcript.err());
         String invite = transcript.out().lines().findFirst().orElseThrow().replace("invite: ", "");
-        Files.writeString(new NodeFolder(folder).config(), CONFIG + "gossip: {keepalive: 3 s}\n");
+        Files.writeString(new NodeFolder(folder).config(), CONFIG + "gossip: {neighbours: 3}\n");
         assertEquals(0, node("reload", folder), transcript.err());
         assertEquals(
-                "keys needing a restart: gossip.keepalive", transcript.out().strip());
+                "keys needing a restart: gossip.neighbours", transcript.out().strip());
         node("stop", folder);
         thread.join();
         assertEquals(
@@ -149,21 +147,9 @@ class NodeCommandTest {
 
         assertEquals(0, node("init", folder, "--grant", "1 000 cr", "--grace", "7"), transcript.err());
 
-        assertEquals(1_000_000_000, new NodeFolder(folder).v3().orElseThrow().grantMicros());
+        assertEquals(1_000_000_000, new NodeFolder(folder).networkTerms().grantMicros());
         assertTrue(transcript.out().contains("grace period: 7 days"), transcript.out());
         assertEquals("", transcript.err());
-    }
-
-    @Test
-    void anEarlierNetworkWithoutMoneyGetsSomeOnce() {
-        Path founder = temporary.resolve("founder");
-        String key = V2Folder.found(new NodeFolder(founder), 0).toHex();
-
-        assertEquals(3, node("money", founder, "bob=3"));
-        assertTrue(transcript.err().startsWith("error: an account is written PEER=AMOUNT"), transcript.err());
-        assertEquals(0, node("money", founder, key + "=100"), transcript.err());
-        assertEquals(3, node("money", founder, key + "=100"));
-        assertTrue(transcript.err().startsWith("error: this network has money already"), transcript.err());
     }
 
     @Test
@@ -242,14 +228,14 @@ class NodeCommandTest {
             delimiter = '|',
             textBlock =
                     """
-            node init --money 100          | --money belonged to protocol v2   | --grant
-            node create --money=100        | --money belonged to protocol v2   | omerta node admit
-            node init --founder ab=5       | --founder belonged to protocol v2 | omerta node admit
-            node init --grant 5 --reserve  | --reserve belonged to protocol v2 | omerta node admit
-            node init --grace 0            | only protocol v2 had shorter ones | --grace 7
-            node create --grace 6          | only protocol v2 had shorter ones | --grace 7
-            devnet --ledger v2             | --ledger v2 belonged to protocol  | leave it out
-            devnet --ledger=V2             | --ledger v2 belonged to protocol  | leave it out
+            node init --money 100          | --money" was removed | --grant
+            node create --money=100        | --money" was removed | omerta node admit
+            node init --founder ab=5       | --founder" was removed | omerta node admit
+            node init --grant 5 --reserve  | --reserve" was removed | omerta node admit
+            node init --grace 0            | --grace: a grace period is        | 7 to 30
+            node create --grace 6          | --grace: a grace period is        | 7 to 30
+            devnet --ledger v2             | --ledger v2" was removed | leave it out
+            devnet --ledger=V2             | --ledger v2" was removed | leave it out
             """)
     void whatOnlyProtocolV2HadIsRefusedWithItsSuccessor(String line, String refusal, String successor) {
         Path folder = temporary.resolve("none");
@@ -345,12 +331,6 @@ class NodeCommandTest {
 
         assertEquals(3, node("init", folder));
         assertTrue(transcript.err().contains("the folder is not empty"), transcript.err());
-    }
-
-    @Test
-    void moneyThatIsNamedDoesNotWaitForSomeHours() throws IOException {
-        assertEquals(3, node("money", made("node"), "a".repeat(64) + "=5", "--hours", "2"));
-        assertTrue(transcript.err().contains("--hours is about the list"), transcript.err());
     }
 
     @Test

@@ -99,7 +99,6 @@ class ProvidingIT {
         network.configure(
                 "ann",
                 "{kind: qemu, price: 5, own_use: true, consumers: [], architecture: " + architecture.word() + "}");
-        edit("ann", "start: {listen: 0}", "");
         network.start("ann");
         network.await("it serves itself", () -> machine("ann", "list").status() == 0);
         machine("ann", "request --arch " + (architecture == Architecture.AMD64 ? "arm64" : "amd64"))

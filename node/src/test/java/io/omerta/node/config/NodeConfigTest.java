@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.machine.MachineSize;
-import io.omerta.protocol.money.MoneyChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ class NodeConfigTest {
         assertEquals(7, config.get(ConfigKey.LISTEN_PORT));
         assertEquals(
                 List.of(new BootstrapPeer("", "a", 1), new BootstrapPeer("", "b", 2)), config.get(ConfigKey.BOOTSTRAP));
-        assertEquals(15_000, config.get(ConfigKey.KEEPALIVE_MILLIS));
+        assertEquals(25_000, config.get(ConfigKey.MACHINES_NOTICE));
     }
 
     @Test
@@ -54,9 +53,9 @@ class NodeConfigTest {
     void everyProblemIsTold() {
         assertEquals(
                 "omerta.yaml:1:11: error: listen.port cannot be \"70000\": a port is a number from 0 to 65535\n"
-                        + "omerta.yaml:2:10: error: gossip.keepalive cannot be \"15\": a duration is written like"
+                        + "omerta.yaml:2:12: error: machines.turn_notice cannot be \"15\": a duration is written like"
                         + " \"15 s\", in ms, s, min, h or d, and at least 1",
-                refusal("listen: { port: 70000 }\ngossip: {keepalive: 15}\n"));
+                refusal("listen: { port: 70000 }\nmachines: {turn_notice: 15}\n"));
     }
 
     @Test
@@ -69,18 +68,18 @@ class NodeConfigTest {
         NodeConfig config = NodeConfig.read(
                 "omerta.yaml",
                 "log: {level: DEBUG}\r\nrelay: {enabled: No, per_second: 2 MB}\r\n"
-                        + "gossip: {keepalive: 2 Minutes, comparison: 120s}\r\nadmin: {http: OFF}\r\n");
+                        + "machines: {notice: 2 Minutes, turn_notice: 120s}\r\nadmin: {http: OFF}\r\n");
         assertEquals(ConfigKey.LogLevel.DEBUG, config.get(ConfigKey.LOG_LEVEL));
         assertEquals(false, config.get(ConfigKey.RELAY));
         assertEquals(2_000_000L, config.get(ConfigKey.RELAY_RATE));
-        assertEquals(120_000L, config.get(ConfigKey.KEEPALIVE_MILLIS));
-        assertEquals(120_000L, config.get(ConfigKey.COMPARISON_MILLIS));
+        assertEquals(120_000L, config.get(ConfigKey.MACHINES_NOTICE));
+        assertEquals(120_000L, config.get(ConfigKey.MACHINES_TURN_NOTICE));
         assertEquals(true, config.get(ConfigKey.HTTP).isEmpty());
     }
 
     @Test
     void anAliasIsRefusedWithItsPlace() {
-        String refusal = refusal("gossip: {keepalive: &pause 15 s, comparison: *pause}\n");
+        String refusal = refusal("machines: {notice: &pause 15 s, turn_notice: *pause}\n");
         assertEquals(true, refusal.contains("write the value itself here"), refusal);
     }
 
@@ -116,14 +115,21 @@ class NodeConfigTest {
     }
 
     @Test
-    void witnessesAndTheForgivenShareAreTheOwnersChoice() {
-        NodeConfig config = NodeConfig.read("omerta.yaml", "witnesses: {enabled: on}\nrenting: {forgiven_share: 25%}");
-        assertEquals(MoneyChoices.Witnesses.ON, config.get(ConfigKey.WITNESSES));
+    void theForgivenShareIsTheOwnersChoice() {
+        NodeConfig config = NodeConfig.read("omerta.yaml", "renting: {forgiven_share: 25%}");
         assertEquals(25, config.get(ConfigKey.FORGIVEN_PERCENT));
-        assertTrue(refusal("witnesses: {enabled: 5}").endsWith("auto, true or false"));
         for (String share : List.of("51 %", "0.1", "1", "-1 %")) {
             assertTrue(refusal("renting: {forgiven_share: " + share + "}").endsWith("from 0 to 50"), share);
         }
+    }
+
+    @Test
+    void keysOfEarlierReleasesAreNamedAndHaveNoEffect() {
+        NodeConfig config = NodeConfig.read(
+                "omerta.yaml", "gossip: {keepalive: 3 s, neighbours: 9}\nstart: {listen: 0}\nwitnesses: {enabled: on}");
+
+        assertEquals(List.of("gossip.keepalive", "start.listen", "witnesses.enabled"), config.removedKeys());
+        assertEquals(List.of("gossip.neighbours"), NodeConfig.initial().needingRestart(config));
     }
 
     /** {@code -Domerta.update=true} rewrites the table. */

@@ -82,7 +82,7 @@ class ComplaintsIT {
         // The accuser has gone when the member that was away returns.
         PeerId accuser = bob.peerId();
         ComplaintList genuine = stored("bob");
-        Hash network = ann.peer().terms().v3().id();
+        Hash network = ann.peer().terms().network().id();
         net.stop(bob);
         RunningNode eve = net.start("away");
         TestNodes.await(() -> order(eve).get(0).equals(shop.peerId()));

@@ -10,6 +10,7 @@ import io.omerta.protocol.members.Appointment;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 
 /** Makes the folders of one network, without invites: no node knows another's address. The first is the steward's. */
 final class MemberFolders {
@@ -27,9 +28,7 @@ final class MemberFolders {
         new StewardFile(folder).write(first);
         folder.found(
                 Chain.begin(nowMillis, signer, new Sha256Hasher()),
-                NetworkTerms.usual()
-                        .withGrace(GracePeriod.DEFAULT)
-                        .withV3(NetworkTerms.V3.created(first, GRANT_MICROS)));
+                NetworkTerms.created(first, GRANT_MICROS, GracePeriod.DEFAULT, Map.of()));
         return folder;
     }
 

@@ -76,9 +76,6 @@ class RunningNodeTest {
         return NodeConfig.initial()
                 .with(ConfigKey.LISTEN_ADDRESS, InetAddress.getLoopbackAddress())
                 .with(ConfigKey.LISTEN_PORT, 0)
-                .with(ConfigKey.KEEPALIVE_MILLIS, 200L)
-                .with(ConfigKey.COMPARISON_MILLIS, 300L)
-                .with(ConfigKey.LISTENING_MILLIS, 0L)
                 .with(ConfigKey.HTTP, Optional.empty());
     }
 

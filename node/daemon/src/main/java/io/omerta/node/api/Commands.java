@@ -50,8 +50,6 @@ public final class Commands {
             entry("witnesses", LedgerRequests.Witnesses.class),
             entry("supply", LedgerRequests.Supply.class),
             entry("audit", LedgerRequests.Audit.class),
-            entry("grace", LedgerRequests.Grace.class),
-            entry("carry", LedgerRequests.Carry.class),
             entry("restore", LedgerRequests.Restore.class),
             entry("migrate", LedgerRequests.Migrate.class),
             entry("version", VmRequests.Version.class),

@@ -8,9 +8,7 @@ public final class LedgerRequests {
     private LedgerRequests() {}
 
     /** @param id all requests with one id pay once; null pays each time */
-    public record Pay(
-            String peer, String amount, @Nullable String id, @Default boolean fromReserve, @Default boolean coversSplit)
-            implements Request {}
+    public record Pay(String peer, String amount, @Nullable String id) implements Request {}
 
     /** Asks how a payment stands. */
     public record Payment(String session) implements Request {}
@@ -20,26 +18,14 @@ public final class LedgerRequests {
 
     public record Earned() implements Request {}
 
-    public record Wallet(@Default boolean forPeople, @Default boolean spendDisputed) implements Request {}
+    public record Wallet() implements Request {}
 
     public record Witnesses(@Default List<String> peers, @Default boolean replace, @Default boolean abandonLostHeads)
             implements Request {}
 
-    public record Supply(
-            @Nullable String reserve,
-            @Nullable String target,
-            @Nullable String portion,
-            @Nullable String grant,
-            @Nullable String received,
-            @Default boolean confirm)
-            implements Request {}
+    public record Supply(@Nullable String grant) implements Request {}
 
     public record Audit(String peer) implements Request {}
-
-    public record Grace(int days, @Default long hours) implements Request {}
-
-    public record Carry(@Default long hours, @Default boolean withoutAbsent, @Default boolean withoutOpen)
-            implements Request {}
 
     public record Restore(@Default boolean confirm) implements Request {}
 

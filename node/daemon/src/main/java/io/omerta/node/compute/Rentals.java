@@ -27,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,74 +40,26 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     private static final long CLOSING_SECONDS = 3;
     private static final long READY_AGAIN_MILLIS = 5_000;
 
-    /**
-     * How a version of the transaction speaks of machines.
-     *
-     * @param wants the state of a session that waits for its machine
-     * @param uses the states in which a machine is in use
-     * @param pauses of these the one in which it stands still, if there is one
-     * @param ready the trigger that says that a machine is there
-     * @param end the trigger that ends a session
-     * @param died the reason for that when the machine is gone
-     * @param over the same when its time is over
-     * @param left the same when the provider takes the machine back
-     * @param unmade the same when the machine could not be made; empty if the session must find that out by waiting
-     */
-    private record Form(
-            String transaction,
-            String wants,
-            Set<String> uses,
-            String pauses,
-            String ready,
-            String end,
-            String died,
-            String over,
-            String left,
-            String unmade) {}
+    private static final String CLOSING = ShippedTransactions.CLOSING_V3.id();
 
-    private static final List<Form> FORMS = List.of(
-            new Form(
-                    ShippedTransactions.CABAL_ATTESTATION.id(),
-                    "VM_PROVISIONING",
-                    Set.of("WAITING_FOR_VERIFICATION", "EVALUATING_VERIFICATION", "VM_RUNNING"),
-                    "",
-                    "allocate_vm",
-                    "cancel_session",
-                    "VM_DIED",
-                    "TIMEOUT",
-                    "VM_DIED",
-                    ""),
-            new Form(
-                    ShippedTransactions.METERING.id(),
-                    "STARTING",
-                    Set.of("RUNNING", "RUNNING_OUT", "PAUSED"),
-                    "PAUSED",
-                    "ready",
-                    "stop",
-                    "MACHINE_DIED",
-                    "TIME_IS_OVER",
-                    "PROVIDER_LEAVES",
-                    "NO_MACHINE"));
+    // States of a session.
+    private static final String STARTING = "STARTING";
+    private static final String PAUSED = "PAUSED";
+    private static final Set<String> IN_USE = Set.of("RUNNING", "RUNNING_OUT", PAUSED);
 
-    /** Where a session is. */
-    private record Place(Form form, Configuration machine) {
-        String state() {
-            return machine.state().name();
-        }
-    }
+    // Reasons for its end.
+    private static final String DIED = "MACHINE_DIED";
+    private static final String LEAVES = "PROVIDER_LEAVES";
 
     private final MachineKeeper keeper;
     private final RenewedMachines renewed = new RenewedMachines();
     private final BiPredicate<Hash, PeerId> connected;
-    private final Map<Hash, Place> places = new ConcurrentHashMap<>();
+    private final Map<Hash, Configuration> places = new ConcurrentHashMap<>();
 
     /** The closings for which a node waits that stops. */
     private final Map<Hash, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 
     private volatile @Nullable Consumer<SessionCommand> peer;
-
-    /** The transaction that closes locks in this network, as seen of the sessions. */
-    private volatile String closingId = ShippedTransactions.CLOSING.id();
 
     /**
      * Removes what an earlier life has left, and waits for sessions.
@@ -138,62 +89,55 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     @Override
     public void moved(SessionKey session, Configuration machine) {
-        if (ShippedTransactions.isClosing(session.transaction())) {
-            closingId = session.transaction();
-        }
         CompletableFuture<Void> closing = awaited.get(session.session());
         if (closing != null
-                && ShippedTransactions.isClosing(session.transaction())
+                && session.transaction().equals(CLOSING)
                 && machine.state().name().equals("CLOSED")) {
             closing.complete(null);
         }
-        for (Form form : FORMS) {
-            // A stray message can create a state machine that never leaves its initial state.
-            if (isOf(form, session) && !machine.state().initial()) {
-                places.put(session.session(), new Place(form, machine));
-                Consumer<SessionCommand> commands = peer;
-                if (commands != null) { // what a journal repeats is over
-                    look(session.session(), commands);
-                }
+        // A stray message can create a state machine that never leaves its initial state.
+        if (isMetering(session) && !machine.state().initial()) {
+            places.put(session.session(), machine);
+            Consumer<SessionCommand> commands = peer;
+            if (commands != null) { // what a journal repeats is over
+                look(session.session(), commands);
             }
         }
     }
 
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-        places.computeIfPresent(
-                session.session(),
-                (id, place) -> isOf(place.form(), session) ? new Place(place.form(), outcome.next()) : place);
+        places.computeIfPresent(session.session(), (id, place) -> isMetering(session) ? outcome.next() : place);
     }
 
-    private static boolean isOf(Form form, SessionKey session) {
-        return session.transaction().equals(form.transaction())
+    private static boolean isMetering(SessionKey session) {
+        return session.transaction().equals(ShippedTransactions.METERING.id())
                 && session.role().equals(PROVIDER);
     }
 
     /** Brings a machine in line with what its session wants now. */
     private void look(Hash session, Consumer<SessionCommand> commands) {
-        Place place = places.get(session);
+        Configuration place = places.get(session);
         Hash machine = renewed.machine(session);
         if (isWaiting(session)) {
-            Place current = places.get(renewed.current(machine));
+            Configuration current = places.get(renewed.current(machine));
             if (machine.equals(session)) {
                 keeper.want(session);
             } else if (current != null) {
-                commands.accept(new Metering(current.machine()).continuedBy(session));
+                commands.accept(new Metering(current).continuedBy(session));
             }
-        } else if (place != null && place.form().uses().contains(place.state())) {
+        } else if (place != null && IN_USE.contains(place.state().name())) {
             if (keeper.running(machine).isEmpty()) {
                 // It was lost with an earlier life of this node, and another one would not have its key.
-                commands.accept(ending(session, place.form(), place.form().died()));
-            } else if (!place.form().pauses().isEmpty()) {
+                commands.accept(ending(session, DIED));
+            } else {
                 keeper.pause(machine, () -> isPaused(renewed.current(machine)));
             }
         } else {
             places.remove(session);
             if (!renewed.current(machine).equals(session)) {
                 renewed.withdraw(session);
-            } else if (place == null || !handOver(machine, new Metering(place.machine()))) {
+            } else if (place == null || !handOver(machine, new Metering(place))) {
                 keeper.drop(machine);
                 renewed.forget(machine).ifPresent(this::turnAway);
             }
@@ -222,18 +166,12 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     }
 
     private void start(Hash session, Machines.Running machine) {
-        tell(
-                session,
-                form -> trigger(
-                        session, form, form.ready(), machine.key(), machine.madeOf(), new Text(machine.endpoint())));
+        tell(session, trigger(session, "ready", machine.key(), machine.madeOf(), new Text(machine.endpoint())));
     }
 
     /** Ends a session that gets no VM. */
     private void turnAway(Hash session) {
-        Place place = places.get(session);
-        if (place != null && !place.form().unmade().isEmpty()) {
-            tell(session, form -> ending(session, form, form.unmade()));
-        }
+        tell(session, ending(session, "NO_MACHINE"));
     }
 
     /**
@@ -244,7 +182,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     public String reserveRenewal(Hash machine, Hash session) {
         Optional<Hash> replaced;
         synchronized (renewed) {
-            Place current = places.get(renewed.current(machine));
+            Configuration current = places.get(renewed.current(machine));
             if (current == null || !isRunning(machine)) {
                 return "the VM does not run any more";
             }
@@ -280,18 +218,18 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     public void endBefore(Hash renewal) {
         Hash current = renewed.current(renewed.machine(renewal));
         if (!current.equals(renewal) && isWaiting(renewal)) {
-            tell(current, form -> ending(current, form, "DONE"));
+            tell(current, ending(current, "DONE"));
         }
     }
 
     private boolean isWaiting(Hash session) {
-        Place place = places.get(session);
-        return place != null && place.state().equals(place.form().wants());
+        Configuration place = places.get(session);
+        return place != null && place.state().name().equals(STARTING);
     }
 
     private boolean isPaused(Hash session) {
-        Place place = places.get(session);
-        return place != null && place.state().equals(place.form().pauses());
+        Configuration place = places.get(session);
+        return place != null && place.state().name().equals(PAUSED);
     }
 
     private final class Sessions implements MachineKeeper.Tenant {
@@ -308,25 +246,24 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         @Override
         public void died(Hash machine) {
             Hash session = renewed.current(machine);
-            tell(session, form -> ending(session, form, form.died()));
+            tell(session, ending(session, DIED));
         }
     }
 
     /** Tells the peer something about a session that has not ended. */
-    private void tell(Hash session, Function<Form, SessionCommand> command) {
+    private void tell(Hash session, SessionCommand command) {
         Consumer<SessionCommand> commands = peer;
-        Place place = places.get(session);
-        if (commands != null && place != null) {
-            commands.accept(command.apply(place.form()));
+        if (commands != null && places.containsKey(session)) {
+            commands.accept(command);
         }
     }
 
-    private static SessionCommand ending(Hash session, Form form, String reason) {
-        return trigger(session, form, form.end(), new Value.EnumMember(reason));
+    private static SessionCommand ending(Hash session, String reason) {
+        return trigger(session, "stop", new Value.EnumMember(reason));
     }
 
-    private static SessionCommand trigger(Hash session, Form form, String trigger, Value... arguments) {
-        SessionKey provider = new SessionKey(form.transaction(), session, PROVIDER);
+    private static SessionCommand trigger(Hash session, String trigger, Value... arguments) {
+        SessionKey provider = new SessionKey(ShippedTransactions.METERING.id(), session, PROVIDER);
         return new SessionCommand.Trigger(provider, trigger, List.of(arguments));
     }
 
@@ -343,8 +280,8 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         awaited.forEach((session, closing) -> {
             if (!closing.isDone()) {
                 commands.accept(
-                        new SessionCommand.Trigger(new SessionKey(closingId, session, PROVIDER), "rest", List.of()));
-                tell(session, form -> ending(session, form, form.left()));
+                        new SessionCommand.Trigger(new SessionKey(CLOSING, session, PROVIDER), "rest", List.of()));
+                tell(session, ending(session, LEAVES));
             }
         });
         CompletableFuture.allOf(awaited.values().toArray(CompletableFuture<?>[]::new))
@@ -354,17 +291,13 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     /** Lets {@link #rest} also see to the closings of the sessions that end between now and then. */
     public void expectStop() {
-        places.forEach((session, place) -> {
-            if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
-                awaited.putIfAbsent(session, new CompletableFuture<>());
-            }
-        });
+        places.keySet().forEach(session -> awaited.putIfAbsent(session, new CompletableFuture<>()));
     }
 
     /** Ends a VM's session, and removes the VM without waiting for that: the peer may be busy, or its disk full. */
     public void reclaim(Hash machine) {
         Hash session = renewed.current(machine);
-        tell(session, form -> ending(session, form, form.left()));
+        tell(session, ending(session, LEAVES));
         keeper.drop(machine);
     }
 
@@ -384,11 +317,6 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     public Optional<Machines.Running> running(Hash machine) {
         return keeper.running(machine);
-    }
-
-    /** Ends a session whose time is over. */
-    public void end(Hash session) {
-        tell(session, form -> ending(session, form, form.over()));
     }
 
     /** Machines that run. */

@@ -96,54 +96,6 @@ public record ConfigKey<T>(
             false,
             Quantity::neighbours);
 
-    public static final ConfigKey<Long> KEEPALIVE_MILLIS = new ConfigKey<>(
-            "gossip.keepalive",
-            "duration",
-            "15 s",
-            "Time between two keepalives to a neighbour.",
-            false,
-            Quantity::millis);
-
-    public static final ConfigKey<Long> COMPARISON_MILLIS = new ConfigKey<>(
-            "gossip.comparison",
-            "duration",
-            "60 s",
-            "Time between two comparisons of what is known with some neighbour.",
-            false,
-            Quantity::millis);
-
-    public static final ConfigKey<Long> REQUEST_MILLIS = new ConfigKey<>(
-            "gossip.request",
-            "duration",
-            "10 s",
-            "How long a neighbour may take to send blocks.",
-            false,
-            Quantity::millis);
-
-    public static final ConfigKey<Long> LISTENING_MILLIS = new ConfigKey<>(
-            "start.listen",
-            "duration, or 0 to ask nobody",
-            "2 s",
-            "How long a start at least listens to what neighbours know of this node and of the time, before it signs anything.",
-            false,
-            Quantity::millisOrZero);
-
-    public static final ConfigKey<MoneyChoices.Witnesses> WITNESSES = new ConfigKey<>(
-            "witnesses.enabled",
-            "auto, true or false",
-            "auto",
-            "Whether this node's locks appoint witnesses, so that strangers serve it at once. auto: only while the network has no grace period.",
-            false,
-            Quantity::witnesses);
-
-    public static final ConfigKey<Long> PROVEN_MILLIS = new ConfigKey<>(
-            "witnesses.known_for",
-            "duration, or 0",
-            "24 h",
-            "How long the node has listened to a member, since its start, before that one may be its witness. Absent witnesses hold up payments.",
-            false,
-            Quantity::millisOrZero);
-
     public static final ConfigKey<Long> JOURNAL_BYTES = new ConfigKey<>(
             "journal.compact_above",
             "size",
@@ -219,7 +171,7 @@ public record ConfigKey<T>(
             "machines.member_trust",
             "0 or a duration",
             "72 h",
-            "Under protocol v3: how long each admitted member may rent the largest VM here while its payments are not firm.",
+            "How long each admitted member may rent the largest VM here while its payments are not firm.",
             false,
             Offering::turn);
     public static final ConfigKey<Boolean> MACHINES_OWN_USE = new ConfigKey<>(
@@ -232,8 +184,8 @@ public record ConfigKey<T>(
     public static final ConfigKey<Boolean> MACHINES_OWNER_FIRST = new ConfigKey<>(
             "machines.owner_first",
             "true or false",
-            "false",
-            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause. Under protocol v3 the default is true.",
+            "true",
+            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause. ",
             true,
             Quantity::truth);
     public static final ConfigKey<Long> MACHINES_NOTICE = new ConfigKey<>(
@@ -246,8 +198,8 @@ public record ConfigKey<T>(
     public static final ConfigKey<Long> MACHINES_TURNS = new ConfigKey<>(
             "machines.turns",
             "off or a duration",
-            "off",
-            "How long a VM runs before it is asked to make room for a member that waits. Under protocol v3 the default is 10 min.",
+            "10 min",
+            "How long a VM runs before it is asked to make room for a member that waits. ",
             true,
             Offering::turn);
     public static final ConfigKey<Long> MACHINES_TURN_NOTICE = new ConfigKey<>(
@@ -443,12 +395,6 @@ public record ConfigKey<T>(
                 RELAY_RATE,
                 RELAY_QUOTA,
                 NEIGHBOURS,
-                KEEPALIVE_MILLIS,
-                COMPARISON_MILLIS,
-                REQUEST_MILLIS,
-                LISTENING_MILLIS,
-                WITNESSES,
-                PROVEN_MILLIS,
                 JOURNAL_BYTES,
                 RECORDING,
                 RECORDING_BYTES,

@@ -17,12 +17,23 @@ import java.util.stream.Collectors;
 
 /** The values of all keys, given or not. Immutable. */
 public final class NodeConfig {
+    /** Keys of earlier releases. They have no effect, and must not keep an old folder from starting. */
+    private static final List<String> REMOVED = List.of(
+            "gossip.keepalive",
+            "gossip.comparison",
+            "gossip.request",
+            "start.listen",
+            "witnesses.enabled",
+            "witnesses.known_for");
+
     private final Map<ConfigKey<?>, Object> values;
     private final Set<ConfigKey<?>> givenKeys;
+    private final List<String> removedKeys;
 
-    private NodeConfig(Map<ConfigKey<?>, Object> values, Set<ConfigKey<?>> givenKeys) {
+    private NodeConfig(Map<ConfigKey<?>, Object> values, Set<ConfigKey<?>> givenKeys, List<String> removedKeys) {
         this.values = values;
         this.givenKeys = givenKeys;
+        this.removedKeys = removedKeys;
     }
 
     /** What holds if nothing is given. */
@@ -66,11 +77,13 @@ public final class NodeConfig {
                         + wrong.text().strip().replace("\n", ", ") + "\": " + e.getMessage());
             }
         }
+        List<String> removedKeys = REMOVED.stream().filter(given::containsKey).toList();
+        removedKeys.forEach(given::remove);
         given.forEach((path, value) -> problems.add(unknown(file, path, value)));
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(String.join("\n", problems));
         }
-        return new NodeConfig(values, givenKeys);
+        return new NodeConfig(values, givenKeys, removedKeys);
     }
 
     private static String unknown(String file, String path, YamlValues.Given value) {
@@ -94,20 +107,18 @@ public final class NodeConfig {
         return givenKeys.contains(key);
     }
 
+    /** The keys of earlier releases that the file still has. */
+    public List<String> removedKeys() {
+        return removedKeys;
+    }
+
     /** This configuration with another value for one key. */
     public <T> NodeConfig with(ConfigKey<T> key, T value) {
         Map<ConfigKey<?>, Object> other = new LinkedHashMap<>(values);
         other.put(key, value);
         Set<ConfigKey<?>> keys = new HashSet<>(givenKeys);
         keys.add(key);
-        return new NodeConfig(other, keys);
-    }
-
-    /** This configuration with another default for one key. */
-    public <T> NodeConfig withDefault(ConfigKey<T> key, T value) {
-        Map<ConfigKey<?>, Object> other = new LinkedHashMap<>(values);
-        other.put(key, value);
-        return isGiven(key) ? this : new NodeConfig(other, givenKeys);
+        return new NodeConfig(other, keys, removedKeys);
     }
 
     /** This configuration with the values of another one for the keys that a running node can take. */
@@ -118,7 +129,8 @@ public final class NodeConfig {
                 all,
                 values.keySet().stream()
                         .filter(key -> (key.reloadable() ? other : this).isGiven(key))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                other.removedKeys);
     }
 
     /** The keys whose values differ, and which a running node cannot take. */

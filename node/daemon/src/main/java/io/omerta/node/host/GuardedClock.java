@@ -34,7 +34,6 @@ public final class GuardedClock implements HostClock {
     private long jumps;
     private long confirmedAtJumps = -1;
     private boolean guards;
-    private long latestNanos = Long.MIN_VALUE;
 
     /** One that follows every jump until {@link #guard}. */
     public GuardedClock(HostClock computer) {
@@ -69,9 +68,6 @@ public final class GuardedClock implements HostClock {
         }
         if (!guards || Math.abs(offset - ownOffset) <= JUMP_NANOS) {
             ownOffset = offset;
-        }
-        if (guards) {
-            latestNanos = Math.max(latestNanos, elapsed + ownOffset);
         }
         return new Reading(elapsed + ownOffset, elapsed + offset, elapsed, jumps);
     }
@@ -110,11 +106,6 @@ public final class GuardedClock implements HostClock {
     public synchronized long toldNanos() {
         Reading now = read();
         return confirmedAtJumps == now.jumps() ? now.ownNanos() : now.computerNanos();
-    }
-
-    /** The latest time that was read since it guards; the least number before. */
-    public synchronized long latestNanos() {
-        return latestNanos;
     }
 
     /** Whether a jump of the computer's clock would be held back. */

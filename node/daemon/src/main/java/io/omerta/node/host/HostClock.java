@@ -13,22 +13,6 @@ public interface HostClock {
         return 0;
     }
 
-    /** The same time now, and from now on one that is never set. */
-    default HostClock steady() {
-        long offset = wallNanos() - elapsedNanos();
-        return new HostClock() {
-            @Override
-            public long wallNanos() {
-                return elapsedNanos() + offset;
-            }
-
-            @Override
-            public long elapsedNanos() {
-                return HostClock.this.elapsedNanos();
-            }
-        };
-    }
-
     /** The system's clocks. */
     static HostClock system() {
         return new SystemClock();

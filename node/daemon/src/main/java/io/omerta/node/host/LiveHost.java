@@ -131,11 +131,6 @@ public final class LiveHost implements AutoCloseable {
         return enterFrom(from, payload.length, () -> give(new Input.MessageReceived(from, payload)));
     }
 
-    /** Does something for a peer between two inputs, if there is room for it as for one of its messages. */
-    public boolean serve(int from, Runnable task) {
-        return enterFrom(from, 0, task);
-    }
-
     private boolean enterFrom(int from, int bytes, Runnable task) {
         FairQueue.Offered offered;
         synchronized (lock) {

@@ -59,7 +59,7 @@ public final class OwnerPage implements Closeable {
     public OwnerPage(NodeFolder folder, Backups backups) {
         this.folder = folder;
         this.backups = backups;
-        this.payments = new PagePayments(this::ask, () -> folder.v3().isPresent());
+        this.payments = new PagePayments(this::ask);
     }
 
     /** Whoever has it controls the node. */
@@ -120,11 +120,8 @@ public final class OwnerPage implements Closeable {
         ObjectNode answer = object();
         answer.set("status", ask(command("status")));
         answer.set("members", ask(command("members")).path("members"));
-        JsonNode own = ask(command("owner"));
-        answer.set("owner", own);
-        if (own.at("/earnings/has_money").asBoolean()) {
-            answer.set("wallet", ask(command("wallet").put("for_people", true)));
-        }
+        answer.set("owner", ask(command("owner")));
+        answer.set("wallet", ask(command("wallet")));
         answer.set("hosted", hosted());
         return answer;
     }

@@ -1,33 +1,22 @@
 package io.omerta.node.peer;
 
 import io.omerta.protocol.money.MoneyTerms;
-import java.time.Instant;
+import io.omerta.protocol.v3.statement.Network;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * How long after a lock's end its payment can still be confirmed. Part of a network's terms.
- *
- * @param fromSeconds locks that start earlier have none
- */
-public record GracePeriod(int days, long fromSeconds) {
-    /** The terms of networks founded before grace periods existed. */
-    public static final GracePeriod NONE = new GracePeriod(0, 0);
-
+/** How long a provider may be offline after a lock's end before its consumer releases the lock. Part of a network's terms. */
+public record GracePeriod(int days) {
     /** What a new network gets. */
-    public static final GracePeriod DEFAULT = new GracePeriod(MoneyTerms.GRACE_DAYS, 0);
+    public static final GracePeriod DEFAULT = new GracePeriod(MoneyTerms.GRACE_DAYS);
 
     private static final Pattern DAYS = Pattern.compile("([0-9]{1,2}) ?(?:d|days?)?");
 
-    /** @throws IllegalArgumentException if a value is out of range */
+    /** @throws IllegalArgumentException if it is out of range */
     public GracePeriod {
-        if (days < 0 || days > MoneyTerms.GRACE_DAYS_MAX) {
+        if (days < Network.GRACE_DAYS_MIN || days > MoneyTerms.GRACE_DAYS_MAX) {
             throw outOfRange(Integer.toString(days));
         }
-        if (fromSeconds < 0 || fromSeconds > MoneyTerms.TIME_MAX) {
-            throw new IllegalArgumentException("a grace period cannot start at second " + fromSeconds);
-        }
-        fromSeconds = days == 0 ? 0 : fromSeconds;
     }
 
     /**
@@ -40,32 +29,17 @@ public record GracePeriod(int days, long fromSeconds) {
         if (!matcher.matches()) {
             throw outOfRange(text);
         }
-        return new GracePeriod(Integer.parseInt(matcher.group(1)), 0);
+        return new GracePeriod(Integer.parseInt(matcher.group(1)));
     }
 
     private static IllegalArgumentException outOfRange(String given) {
-        return new IllegalArgumentException("a grace period is 0 to " + MoneyTerms.GRACE_DAYS_MAX
-                + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + given + "\"");
-    }
-
-    public boolean isInForce(long nowSeconds) {
-        return days > 0 && nowSeconds >= fromSeconds;
-    }
-
-    /** The narrowest terms under which every lock is valid that is valid under either. */
-    public GracePeriod union(GracePeriod other) {
-        if (days == 0 || other.days == 0) {
-            return days == 0 ? other : this;
-        }
-        return new GracePeriod(Math.max(days, other.days), Math.min(fromSeconds, other.fromSeconds));
+        return new IllegalArgumentException(
+                "a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
+                        + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + given + "\"");
     }
 
     /** For people. */
     public String text() {
-        return days == 0
-                ? "none"
-                : days
-                        + (days == 1 ? " day" : " days")
-                        + (fromSeconds == 0 ? "" : " from " + Instant.ofEpochSecond(fromSeconds));
+        return days + " days";
     }
 }

@@ -8,7 +8,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Passes on what a ledger of protocol v3 does to any number of listeners, on the host's thread. */
+/** Passes on what a ledger does to any number of listeners, on the host's thread. */
 public final class LedgerEvents implements V3Observer {
     private final Orders orders = new Orders();
     private final List<V3Observer> listeners = new CopyOnWriteArrayList<>(List.of(orders));

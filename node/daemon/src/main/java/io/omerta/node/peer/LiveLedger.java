@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The ledger of a running peer of protocol v3, for other threads. No order waits for another.
+ * The ledger of a running peer, for other threads. No order waits for another.
  * An order that has had no effect throws {@link Refused}. After any other {@link IllegalStateException}, as when the peer has stopped,
  * it may have been carried out.
  */

@@ -2,28 +2,20 @@ package io.omerta.node.peer;
 
 import io.omerta.protocol.gossip.ConflictProof;
 import io.omerta.protocol.gossip.GossipItem;
-import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
-import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -51,32 +43,10 @@ public final class SessionBook implements PeerObserver {
     private final Map<SessionKey, Configuration> others = latest();
     private final Map<String, Long> refusals = new TreeMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-    private final Map<String, Runnable> alarms = new ConcurrentHashMap<>();
-    private volatile BiConsumer<PeerId, GossipRefusal> gossipRefused = (peer, reason) -> {};
-    private volatile Consumer<PeerId> earlier = peer -> {};
-    private final Set<PeerId> knowVersion1Alone = Collections.synchronizedSet(Collections.newSetFromMap(latest()));
     private final Map<String, Long> messages = new TreeMap<>();
     private volatile Function<PeerId, Optional<String>> conflicts = peer -> Optional.empty();
-    private long proofs;
     private final LedgerEvents ledger = new LedgerEvents();
     private volatile String listRefusal = "";
-
-    private final MoneyObserver money = new MoneyObserver() {
-        @Override
-        public void refused(StatementRefusal reason) {
-            count("statement: " + reason.label());
-        }
-
-        @Override
-        public void clockDiffers(PeerId neighbour) {
-            gossipRefused.accept(neighbour, GossipRefusal.WRONG_TIME);
-        }
-
-        @Override
-        public void lied(PeerId liar) {
-            countProof();
-        }
-    };
 
     private static <K, V> Map<K, V> latest() {
         return new LinkedHashMap<>(16, 0.75f, true) {
@@ -91,30 +61,6 @@ public final class SessionBook implements PeerObserver {
 
     public void listen(Listener listener) {
         listeners.add(listener);
-    }
-
-    /**
-     * Sets what is done when something comes to nothing for a reason for the first time. Called on the host's thread.
-     *
-     * @param reason as in {@link #refusals}
-     */
-    public void onFirst(String reason, Runnable action) {
-        alarms.put(reason, action);
-    }
-
-    /** Sets who is told, on the host's thread, of each message of gossip that came to nothing. */
-    public void onGossipRefused(BiConsumer<PeerId, GossipRefusal> listener) {
-        gossipRefused = listener;
-    }
-
-    /** Sets who is told, on the host's thread, of neighbours whose programs know sessions of version 1 alone, each once. */
-    public void onEarlierVersion(Consumer<PeerId> listener) {
-        earlier = listener;
-    }
-
-    /** Whether a peer was found to know sessions of version 1 alone. */
-    public boolean knowsVersion1Alone(PeerId peer) {
-        return knowVersion1Alone.contains(peer);
     }
 
     /** Sets who answers {@link #conflict}. */
@@ -157,11 +103,6 @@ public final class SessionBook implements PeerObserver {
         return new TreeMap<>(messages);
     }
 
-    /** How often somebody was proved to have contradicted himself. */
-    public synchronized long proofs() {
-        return proofs;
-    }
-
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
         Configuration before;
@@ -181,14 +122,8 @@ public final class SessionBook implements PeerObserver {
         }
     }
 
-    private void count(String reason) {
-        synchronized (this) {
-            refusals.merge(reason, 1L, Long::sum);
-        }
-        Runnable alarm = alarms.remove(reason);
-        if (alarm != null) {
-            alarm.run();
-        }
+    private synchronized void count(String reason) {
+        refusals.merge(reason, 1L, Long::sum);
     }
 
     @Override
@@ -205,31 +140,10 @@ public final class SessionBook implements PeerObserver {
     }
 
     @Override
-    public void refused(PeerId from, GossipRefusal reason) {
-        count(reason.label());
-        gossipRefused.accept(from, reason);
-    }
-
-    @Override
     public void learnt(GossipItem item) {}
 
     @Override
-    public void proved(ConflictProof proof) {
-        countProof();
-    }
-
-    private synchronized void countProof() {
-        proofs++;
-    }
-
-    @Override
-    public void knowsVersion1Alone(PeerId neighbour, boolean alone) {
-        if (!alone) {
-            knowVersion1Alone.remove(neighbour);
-        } else if (knowVersion1Alone.add(neighbour)) {
-            earlier.accept(neighbour);
-        }
-    }
+    public void proved(ConflictProof proof) {}
 
     /** Why a member list was last refused since this was last asked, if one was. */
     public Optional<String> takeListRefusal() {
@@ -238,13 +152,8 @@ public final class SessionBook implements PeerObserver {
         return Optional.of(why).filter(text -> !text.isEmpty());
     }
 
-    /** Sees what a ledger of protocol v3 does. */
+    /** Sees what the ledger does. */
     public LedgerEvents ofLedger() {
         return ledger;
-    }
-
-    @Override
-    public MoneyObserver ofMoney() {
-        return money;
     }
 }

@@ -1,14 +1,11 @@
 package io.omerta.node.service;
 
 import io.omerta.node.host.GuardedClock.Reading;
-import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.wire.PeerId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -18,7 +15,7 @@ import java.util.function.Predicate;
  */
 final class ClockVotes {
     /** Clocks agree that differ by no more. */
-    static final long SKEW_NANOS = GossipNode.CLOCK_SKEW_MILLIS * 1_000_000;
+    static final long SKEW_NANOS = 120_000_000_000L;
 
     /** Which of the two clocks of a reading is right. */
     enum Verdict {
@@ -31,9 +28,6 @@ final class ClockVotes {
     private record Vote(long offsetNanos, long weight) {}
 
     private final Map<PeerId, Vote> votes = new HashMap<>();
-
-    /** Those whose program tells no time. */
-    private final Set<PeerId> mute = new HashSet<>();
 
     private long jumps;
     private boolean wasRight;
@@ -51,19 +45,14 @@ final class ClockVotes {
         return isCurrent(now) && wasRight;
     }
 
-    synchronized void cannotTell(PeerId peer) {
-        mute.add(peer);
-    }
-
     synchronized void keep(Predicate<PeerId> connected) {
         votes.keySet().removeIf(connected.negate());
-        mute.removeIf(connected.negate());
     }
 
     /** Whether somebody has answered, and no more than half find the computer's clock ahead. One that is behind harms nothing. */
     synchronized boolean isNotAhead(Reading now) {
         if (!isCurrent(now) || votes.isEmpty()) {
-            return isCurrent(now) && !mute.isEmpty();
+            return false;
         }
         return 2 * weight(now, theirs -> theirs < now.computerNanos() - SKEW_NANOS) <= weight(now, theirs -> true);
     }
@@ -73,10 +62,10 @@ final class ClockVotes {
         return 2 * weight(now, theirs -> theirs > now.computerNanos() + SKEW_NANOS) <= weight(now, theirs -> true);
     }
 
-    /** Who agrees with neither abstains. Among neighbours that cannot tell, the computer is right. */
+    /** Who agrees with neither abstains.  */
     synchronized Verdict between(Reading now) {
         if (!isCurrent(now) || votes.isEmpty()) {
-            return isCurrent(now) && !mute.isEmpty() ? Verdict.COMPUTER : Verdict.OPEN;
+            return Verdict.OPEN;
         }
         long computer = weight(now, theirs -> favours(theirs, now.computerNanos(), now.ownNanos()));
         long own = weight(now, theirs -> favours(theirs, now.ownNanos(), now.computerNanos()));

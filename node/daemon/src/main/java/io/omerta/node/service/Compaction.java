@@ -1,62 +1,27 @@
 package io.omerta.node.service;
 
-import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.V2Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
-/**
- * One compaction of a running peer's journal. The peer pauses for {@link #begin}, which writes the ledger's checkpoint. It goes on during
- * {@link #finish}, which verifies the checkpoint, thins the other entries and replaces the journal.
- */
+/** One compaction of a running peer's journal. The peer goes on meanwhile. */
 final class Compaction implements AutoCloseable {
-    /** The checkpoint does not replay to the ledger from which it was taken. */
-    static final class MismatchException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        MismatchException(String difference) {
-            super(difference);
-        }
-    }
-
     /** Thinning takes several times as much memory as the kept sessions are long. */
     private static final int HEAP_PARTS = 8;
 
     private final ShrinkingJournal.Draft draft;
     private final long nowNanos;
-    private @Nullable V2Snapshot ledger;
-    private boolean hasHeapToVerify;
     private boolean lacksHeapToThin;
 
-    private Compaction(ShrinkingJournal.Draft draft, long nowNanos) {
+    /** To be called between two inputs, when the journal holds all that the peer has written. */
+    Compaction(ShrinkingJournal.Draft draft, Peer peer) {
         this.draft = draft;
-        this.nowNanos = nowNanos;
-    }
-
-    /**
-     * To be called between two inputs, when the journal holds all that the peer has written.
-     *
-     * @param keepsLedger whether the ledger's entries stay as they are
-     */
-    static Compaction begin(ShrinkingJournal.Draft draft, Peer peer, boolean keepsLedger) {
-        Compaction compaction = new Compaction(draft, 1_000_000 * LivePeer.writtenMillis(peer));
-        try {
-            if (!keepsLedger && peer.money().isPresent()) {
-                compaction.ledger = V2Snapshot.take(peer, draft::add);
-                compaction.hasHeapToVerify = LedgerCapacity.of(peer).fitsTwice();
-            }
-            return compaction;
-        } catch (RuntimeException e) {
-            draft.close();
-            throw e;
-        }
+        this.nowNanos = 1_000_000 * peer.chain().head().timeMillis();
     }
 
     /**
@@ -66,15 +31,8 @@ final class Compaction implements AutoCloseable {
      * @param isCancelled is asked for each entry that is read
      */
     void finish(Peer.Setup setup, BooleanSupplier isCancelled) {
-        List<byte[]> replaced = until(isCancelled, draft.replaced());
-        if (ledger == null) {
-            draft.add(JournalThinning.ledgerOf(replaced));
-        } else if (hasHeapToVerify) {
-            ledger.differenceFrom(setup, until(isCancelled, draft.written())).ifPresent(difference -> {
-                throw new MismatchException(difference);
-            });
-        }
-        draft.add(new JournalThinning(setup).withoutLedger(replaced, nowNanos, this::hasHeapFor));
+        draft.add(new JournalThinning(setup)
+                .withoutLedger(until(isCancelled, draft.replaced()), nowNanos, this::hasHeapFor));
         draft.commit();
     }
 

@@ -2,13 +2,13 @@ package io.omerta.node.service;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.udp.UdpMesh;
-import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Makes neighbours of those whom a node believes most. Money counts only while it hears some of them, and among the neighbours that
+ * Makes neighbours of the witnesses, whose testimony makes payments firm. Among the neighbours that
  * the mesh draws in a large network there may be none.
  */
 final class Company {
@@ -20,7 +20,7 @@ final class Company {
     static Recurring keep(LivePeer peer, UdpMesh mesh, Neighbours neighbours) {
         return new Recurring("company", FIRST, PERIOD, () -> {
             var unused = peer.look(known -> {
-                List<PeerId> needed = known.money().map(PeerLedger::neededPeers).orElse(List.of());
+                List<PeerId> needed = ProtocolV3.ledger(known).orElseThrow().neededPeers();
                 needed.stream().filter(other -> !neighbours.areConnected(other)).forEach(other -> call(mesh, other));
                 return needed;
             });

@@ -32,20 +32,13 @@ public final class Earnings {
 
     private Earnings() {}
 
-    /** For the pages; under either protocol, and without money too. */
+    /** For the pages. */
     public static ObjectNode of(RunningNode node) {
-        boolean hasMoney = new NodeMoney(node).hasMoney();
-        Sums sums = !hasMoney
-                ? new Sums(Trade.NONE, Trade.NONE)
-                : node.ledger() instanceof V3Services v3
-                        ? v3.ledger()
-                                .read(ledger ->
-                                        sums(node, ledger, ledger.readings().account(0, Map.of())))
-                        : new NodeMoney(node).tally();
+        Sums sums = node.ledger()
+                .read(ledger -> sums(node, ledger, ledger.readings().account(0, Map.of())));
         RentalHistory history = node.providing().earnings().rentals();
         ObjectNode answer = JsonNodeFactory.instance
                 .objectNode()
-                .put("has_money", hasMoney)
                 .put("lending_credits", Amount.text(sums.income().rentalMicros()))
                 .put("renting_credits", Amount.text(sums.spending().rentalMicros()))
                 .put("grants_and_gifts_credits", Amount.text(sums.income().otherMicros()))
@@ -77,7 +70,7 @@ public final class Earnings {
         return answer;
     }
 
-    /** Under protocol v3, with what was paid before the network moved to it. */
+    /** With what was paid before the network's base. */
     static Sums sums(RunningNode node, V3Ledger ledger, AccountSummary account) {
         DealTally before = node.providing().earnings().deals();
         ToLongFunction<Hash> paidBefore = lock -> {

@@ -14,7 +14,6 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +28,12 @@ public final class FolderHistory implements AutoCloseable {
         Reader reader = new Reader(terms.network(), new Sha256Hasher(), new Ed25519Verifier(1));
         this.store = store;
         this.names = names;
-        this.stored = new StoredHistory(
-                store, reader, Objects.requireNonNull(terms.v3()).founder());
+        this.stored = new StoredHistory(store, reader, terms.founder());
     }
 
     /** @throws NodeRefusedException if the folder has none */
     public static FolderHistory read(NodeFolder folder) {
-        folder.requireV3("history of statements");
+        folder.requireNode();
         NodeHistory.requireNotLost(folder);
         if (new StoreFolders(folder.root()).awaitsRebuild()) {
             // What is there until then is only a part.

@@ -3,15 +3,13 @@ package io.omerta.node.service;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 
-/** The network's grant when this node founded or joined it. Folders without this file keep fixed prices and ask the cheapest provider first. */
+/** The grant of an imported network when this node founded or joined it; other networks have it in their terms. Without one, prices stay fixed. */
 public final class GrantFile {
     /** What a new node of a network with a grant is told. */
     public static final String PRICING =
@@ -51,16 +49,5 @@ public final class GrantFile {
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
-    }
-
-    /** What {@code join} says about it. */
-    public List<String> notice() {
-        long micros = micros();
-        return micros == 0
-                ? List.of()
-                : List.of(
-                        "grant: " + Amount.text(micros) + " credits for each member that the steward admits, up to "
-                                + Amount.text(Grant.PORTION_MICROS) + " a day",
-                        PRICING);
     }
 }

@@ -21,8 +21,8 @@ public final class HistoryRepair {
      */
     @SuppressWarnings("try") // the journal's lock keeps a node from starting meanwhile
     public static Optional<String> run(NodeFolder folder, boolean recomputes) {
-        if (folder.networkTerms().v3() == null) {
-            return Optional.of("nothing to recompute: only a node of protocol v3 stores its ledger")
+        if (folder.networkTerms().awaitsBase()) {
+            return Optional.of("nothing to recompute: this node has no ledger until it has its base")
                     .filter(text -> recomputes);
         }
         StoreFolders folders = new StoreFolders(folder.root());

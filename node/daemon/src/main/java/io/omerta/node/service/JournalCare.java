@@ -8,9 +8,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.CompactionStep;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
-import io.omerta.node.store.ScratchFiles;
 import io.omerta.node.store.ShrinkingJournal;
-import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
@@ -24,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,7 +29,7 @@ import java.util.stream.Stream;
 final class JournalCare implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** A node that has just started first catches up, and forgets the locks that expired meanwhile. */
+    /** A node that has just started  first catches up. */
     private static final Duration SETTLING = Duration.ofMinutes(2);
 
     private static final Duration RETRY = Duration.ofHours(1);
@@ -85,27 +82,19 @@ final class JournalCare implements AutoCloseable {
         }
     }
 
-    /** Compacts as of the last entry, since no neighbour has confirmed the clock. */
     void compactStopped() {
-        try (ScratchFiles files = new ScratchFiles();
-                ShrinkingJournal.Draft draft = journal.draft(this::report)) {
-            LivePeer.Self own = self.get().using(files);
-            List<byte[]> all = draft.replaced();
-            List<byte[]> thinned = LazyEntries.concat(
-                    new JournalThinning(own.apart()).withoutLedger(all, 0, bytes -> true),
-                    JournalThinning.ledgerOf(all));
-            draft.add(Peer.compacted(own.apart(), 1_000_000 * own.lastWrittenMillis(thinned), thinned));
+        try (ShrinkingJournal.Draft draft = journal.draft(this::report)) {
+            draft.add(new JournalThinning(self.get().apart()).withoutLedger(draft.replaced(), 0, bytes -> true));
             draft.commit();
         } catch (JournalException e) {
             fail(e);
         }
     }
 
-    /** @param isLedgerSound is asked between two inputs; a ledger that is not keeps its history */
-    AutoCloseable watch(LivePeer peer, Predicate<Peer> isLedgerSound) {
+    AutoCloseable watch(LivePeer peer) {
         archiveWarning = peer::archiveWarning;
         long startBytes = journal.bytes();
-        ended = CompletableFuture.runAsync(() -> run(peer, isLedgerSound, startBytes), task -> {
+        ended = CompletableFuture.runAsync(() -> run(peer, startBytes), task -> {
             Thread thread = new Thread(task, "journal compaction");
             thread.setDaemon(true);
             thread.start();
@@ -113,18 +102,16 @@ final class JournalCare implements AutoCloseable {
         return this;
     }
 
-    private void run(LivePeer peer, Predicate<Peer> isLedgerSound, long startBytes) {
+    private void run(LivePeer peer, long startBytes) {
         long settledNanos = after(SETTLING);
         long retryNanos = after(Duration.ZERO);
         boolean lackedRoom = false;
         while (awaitPoll()) {
-            if (peer.listening().isPresent()) {
-                settledNanos = after(SETTLING);
-            } else if (journal.isDue()
+            if (journal.isDue()
                     && (hasCome(settledNanos) || journal.bytes() - startBytes > thresholdBytes)
                     && (hasCome(retryNanos) || (lackedRoom && journal.hasRoom()))) {
                 lackedRoom = !journal.hasRoom();
-                retryNanos = after(compact(peer, isLedgerSound) ? Duration.ZERO : RETRY);
+                retryNanos = after(compact(peer) ? Duration.ZERO : RETRY);
             }
         }
     }
@@ -146,16 +133,10 @@ final class JournalCare implements AutoCloseable {
     }
 
     /** Compacts now, and returns whether the journal was replaced. */
-    boolean compact(LivePeer peer, Predicate<Peer> isLedgerSound) {
+    boolean compact(LivePeer peer) {
         long before = journal.bytes();
         try {
-            try {
-                replace(peer, isLedgerSound).ifPresentOrElse(this::fail, () -> failure = Optional.empty());
-            } catch (Compaction.MismatchException e) {
-                fail("the journal keeps the ledger's whole history, because in its checkpoint " + e.getMessage()
-                        + "; nothing is lost, but please report this defect");
-                replace(peer, unsound -> false).ifPresent(log::warn);
-            }
+            replace(peer).ifPresentOrElse(this::fail, () -> failure = Optional.empty());
         } catch (RuntimeException | VirtualMachineError e) { // a read error in a mapped file is an InternalError
             if (!isClosed()) {
                 fail(e);
@@ -179,19 +160,16 @@ final class JournalCare implements AutoCloseable {
     }
 
     /** Returns a warning if the journal is longer than it needs to be. */
-    private Optional<String> replace(LivePeer peer, Predicate<Peer> isLedgerSound) {
-        try (ScratchFiles files = new ScratchFiles();
-                Compaction compaction = peer.lookWhenSynced(paused -> begin(paused, isLedgerSound))
-                        .join()) {
-            compaction.finish(self.get().using(files).apart(), this::isClosed);
+    private Optional<String> replace(LivePeer peer) {
+        try (Compaction compaction = peer.lookWhenSynced(this::begin).join()) {
+            compaction.finish(self.get().apart(), this::isClosed);
             return compaction.warning();
         }
     }
 
-    private Compaction begin(Peer peer, Predicate<Peer> isLedgerSound) {
+    private Compaction begin(Peer peer) {
         long began = clock.elapsedNanos();
-        boolean keepsLedger = !isLedgerSound.test(peer);
-        Compaction compaction = Compaction.begin(journal.draft(this::report), peer, keepsLedger);
+        Compaction compaction = new Compaction(journal.draft(this::report), peer);
         pauseNanos = clock.elapsedNanos() - began;
         return compaction;
     }

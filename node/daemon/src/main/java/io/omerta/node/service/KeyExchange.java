@@ -59,7 +59,7 @@ final class KeyExchange {
         return bytes.array();
     }
 
-    /** Whatever else an answer is, as from an older program, matches no id of the list. */
+    /** Whatever else an answer is matches no id of the list. */
     private static List<SharedKey> decode(byte[] answer) {
         List<SharedKey> keys = new ArrayList<>();
         for (int at = MARK.length;

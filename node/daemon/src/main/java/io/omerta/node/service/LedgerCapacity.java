@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.v3.V3Ledger;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -9,39 +10,30 @@ import java.util.Optional;
  * How close the ledger is to the size that a node's heap supports. The ledger may take half of the heap; chains, queues and journal
  * compaction need the rest.
  *
- * @param unsealed slots of protocol v3, each of which stays in the heap until the steward seals it
+ * @param unsealed slots, each of which stays in the heap until the steward seals it
  */
 record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) {
     /** A session takes 2.4 kB of the journal's 2 GiB, and the journal may double between compactions. */
     private static final double LOCKS_MAX = 400_000;
 
-    /** A node holds its ledger twice while it verifies a checkpoint, and while it is restored. */
     private static final long BYTES_PER_LOCK = 2_300;
 
     private static final long BYTES_PER_ACCOUNT = 1_000;
     private static final long BYTES_PER_UNSEALED_SLOT = 1_500;
     private static final double WARNING_SHARE = 0.8;
-    private static final double SECOND_COPY_SHARE_MAX = 1.25;
 
     static LedgerCapacity of(Peer peer) {
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        int unsealed = ProtocolV3.ledger(peer)
-                .map(ledger -> ledger.node().history().slots().unsealed().size())
-                .orElse(0);
-        return peer.money()
-                .map(money ->
-                        new LedgerCapacity(money.heldLocks(), money.accounts().count(), unsealed, heapBytes))
-                .orElse(new LedgerCapacity(0, 0, 0, heapBytes));
+        V3Ledger ledger = ProtocolV3.ledger(peer).orElseThrow();
+        return new LedgerCapacity(
+                ledger.heldLocks(),
+                ledger.accounts().count(),
+                ledger.node().history().slots().unsealed().size(),
+                Runtime.getRuntime().maxMemory());
     }
 
     /** 1 at the supported size. */
     double usedShare() {
         return Math.max(heapShare(), locks / LOCKS_MAX);
-    }
-
-    /** Whether the heap has room for a second copy. */
-    boolean fitsTwice() {
-        return heapShare() <= SECOND_COPY_SHARE_MAX;
     }
 
     private double heapShare() {

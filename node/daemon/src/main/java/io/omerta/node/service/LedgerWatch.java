@@ -5,7 +5,6 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.ProtocolV3;
 import java.time.Duration;
@@ -35,23 +34,17 @@ final class LedgerWatch {
     /** Checks now, between two inputs, and returns whether no invariant was ever broken. */
     boolean check(Peer peer) {
         try {
-            // The whole check of v3 would read its history.
-            ProtocolV3.ledger(peer)
-                    .map(ledger -> ledger.readings().checkSums())
-                    .or(() -> peer.money().map(PeerLedger::checkInvariants))
-                    .ifPresent(violations -> violations.forEach(violation -> report(violation, peer)));
+            // A whole check would read the history.
+            ProtocolV3.ledger(peer).orElseThrow().readings().checkSums().forEach(this::report);
         } catch (RuntimeException e) {
-            report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e), peer);
+            report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e));
         }
         return broken.isEmpty();
     }
 
-    private void report(InvariantViolation violation, Peer peer) {
+    private void report(InvariantViolation violation) {
         String warning = violation.message()
-                + "; the node goes on, but its balances may be wrong. "
-                + (ProtocolV3.ledger(peer).isPresent()
-                        ? "Report this defect with the output of \"omerta node history --json\", and run \"omerta node doctor\""
-                        : "Keep a copy of its journal, report this defect, and restart the node to rebuild the ledger");
+                + "; the node goes on, but its balances may be wrong. Report this defect with the output of \"omerta node history --json\", and run \"omerta node doctor\"";
         if (broken.putIfAbsent(violation.invariant(), warning) == null) {
             log.log(ConfigKey.LogLevel.ERROR, warning);
         }

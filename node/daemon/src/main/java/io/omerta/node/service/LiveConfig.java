@@ -14,15 +14,15 @@ import java.util.Optional;
 final class LiveConfig {
     private final NodeFolder folder;
     private final EventLog log;
-    private final LedgerServices ledger;
     private volatile NodeConfig config;
     private volatile Optional<String> unconfined = Optional.empty();
 
-    LiveConfig(RunningNode.Start start, LedgerServices ledger) {
+    LiveConfig(RunningNode.Start start) {
         this.folder = start.folder();
         this.log = start.log();
-        this.ledger = ledger;
-        this.config = ledger.withDefaults(start.config());
+        this.config = start.config();
+        config.removedKeys()
+                .forEach(key -> log.warn(folder.config() + ": " + key + " has no effect any more; delete it"));
     }
 
     NodeConfig get() {
@@ -42,7 +42,7 @@ final class LiveConfig {
 
     /** See {@link RunningNode#reload}. */
     synchronized List<String> reload(RunningNode node, RentalServices office) {
-        NodeConfig read = ledger.withDefaults(NodeConfig.read(folder.config()));
+        NodeConfig read = NodeConfig.read(folder.config());
         NodeConfig next = config.reloaded(read);
         if (RentingSettings.beginsLending(config, read)) {
             next = RentingSettings.lending(next, read);
@@ -55,7 +55,7 @@ final class LiveConfig {
         config = next;
         LedgerCommand limits =
                 new LedgerCommand.Reprice(next.get(ConfigKey.MACHINES_PRICE), PeerSetup.memberMicros(next));
-        if (ledger instanceof V3Services && !node.peer().command(limits.toInput())) {
+        if (!node.peer().command(limits.toInput())) {
             log.warn(
                     "the trust in members and the allowance are still those of the old price: the node is busy; reload again");
         }

@@ -1,6 +1,5 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.ops.StatusPage;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Prices, ranks, grants and the audit in {@code status}, on the status page and in the metrics. */
+/** Prices and ranks in {@code status}, on the status page and in the metrics. */
 final class MarketStatus {
     private final RunningNode node;
     private CompletableFuture<Void> survey = CompletableFuture.completedFuture(null);
@@ -42,14 +41,11 @@ final class MarketStatus {
         market.scale().ifPresent(any -> status.put("pricing", market.explanation()));
     }
 
-    void addTo(StatusPage page, JsonNode status) {
+    void addTo(StatusPage page) {
         if (node.providing().hasVms()) {
             addPrice(page);
         }
         addProviders(page);
-        if (node.peer().terms().v3() == null) {
-            addReserve(page, status);
-        }
     }
 
     private void addPrice(StatusPage page) {
@@ -86,22 +82,6 @@ final class MarketStatus {
                                 "Available VMs"),
                         offers(),
                         "No provider has answered yet.");
-    }
-
-    private static void addReserve(StatusPage page, JsonNode status) {
-        if (status.has("grant") || status.has("reserve_audit")) {
-            page.heading("Reserve");
-        }
-        if (status.has("grant")) {
-            page.paragraph("Grant: " + status.path("grant").asText() + ".");
-        }
-        page.table(
-                List.of("Audit of each holder (\"held\" means that no payment broke the rules)"),
-                status.path("reserve_audit")
-                        .valueStream()
-                        .map(line -> List.of(line.asText()))
-                        .toList(),
-                "");
     }
 
     /** A silent peer must not hold up the page, which then shows the last answers. */

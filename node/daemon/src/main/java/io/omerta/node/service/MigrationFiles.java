@@ -40,11 +40,6 @@ record MigrationFiles(NodeFolder folder) {
         return Files.exists(file(CARRIED));
     }
 
-    /** Whether a switch can be due. This is cheap, whereas reading the terms compiles their transactions. */
-    boolean maySwitch() {
-        return Files.exists(file(BASE)) && !hasSwitched();
-    }
-
     /** Empty unless the folder has exactly this base. */
     Optional<BaseDocument> base(Hash id) {
         return read(BASE).flatMap(bytes -> parse(bytes, id));

@@ -37,11 +37,9 @@ final class MigrationStatus {
     }
 
     static List<StatusLine> lines(RunningNode node) {
-        return node.ledger() instanceof V3Services v3
-                ? v3.migration()
-                        .map(moved -> new MigrationStatus(node, moved).lines)
-                        .orElse(List.of())
-                : List.of();
+        return node.migration()
+                .map(moved -> new MigrationStatus(node, moved).lines)
+                .orElse(List.of());
     }
 
     private void describeBase() {
@@ -87,7 +85,7 @@ final class MigrationStatus {
     }
 
     private void describeAdditions() {
-        Map<PeerId, Long> added = node.v3().ledger().read(own -> {
+        Map<PeerId, Long> added = node.ledger().read(own -> {
             Map<PeerId, Long> micros = new TreeMap<>();
             for (PeerId account : own.node().history().ledger().accounts().keySet()) {
                 micros.put(account, own.node().history().addedMicros(account));

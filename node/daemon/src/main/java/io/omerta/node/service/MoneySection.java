@@ -24,22 +24,7 @@ final class MoneySection {
                                 earnings.path("renting_credits").asText(),
                                 AccountJson.hours(earnings.path("seconds_used").asLong()))),
                         "");
-        if (!earnings.path("has_money").asBoolean()) {
-            page.paragraph("This network has no money.");
-        } else if (status.path("protocol").asText().equals("v3")) {
-            addV3(page, admin.answer(new LedgerRequests.Wallet(false, false)), status);
-        } else {
-            page.table(
-                            List.of("Grants and gifts received", "Gifts given"),
-                            List.of(row(earnings, "grants_and_gifts_credits payments_made_credits")),
-                            "")
-                    .table(
-                            List.of("Free", "Locked", "Not yet confirmed"),
-                            List.of(row(
-                                    admin.answer(new LedgerRequests.Wallet(false, false)),
-                                    "free_credits locked_credits incoming_credits")),
-                            "");
-        }
+        addWallet(page, admin.answer(new LedgerRequests.Wallet()), status);
         page.heading("Recent rentals")
                 .table(
                         List.of("Since", "VM was", "Member", "Seconds", "Credits"),
@@ -62,7 +47,7 @@ final class MoneySection {
                         : rental.path("credits").asText());
     }
 
-    private static void addV3(StatusPage page, JsonNode wallet, JsonNode status) {
+    private static void addWallet(StatusPage page, JsonNode wallet, JsonNode status) {
         page.table(
                         List.of("Spendable", "Firm", "Locked", "From running rentals", "Waiting"),
                         List.of(row(

@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -62,30 +61,11 @@ final class NeighbourClocks implements AutoCloseable {
         this.asking = new Recurring("clocks", BETWEEN_LOOKS, BETWEEN_LOOKS, this::look);
     }
 
-    /** @throws NodeRefusedException if the clock is behind what was written */
-    static void requireNotBehind(long nowMillis, long writtenMillis) {
-        if (nowMillis < writtenMillis - ClockVotes.SKEW_NANOS / 1_000_000) {
-            throw NodeRefusedException.passing(
-                    "the clock says " + Instant.ofEpochMilli(nowMillis)
-                            + ", but this node has written something at " + Instant.ofEpochMilli(writtenMillis)
-                            + "; set the clock and start again. If it is right now and was ahead then, the node has to wait"
-                            + " for that time",
-                    null);
-        }
-    }
-
     /** Whether a node that has started may sign by the computer's clock, which is guarded from then on. */
     boolean confirm() {
         askTheNew();
         Reading now = clock.read();
         return votes.isNotAhead(now) && clock.guard(now);
-    }
-
-    /** The same after a restore. Its time separates forgotten statements from new ones, so the clock must not be behind either. */
-    boolean confirmExactly() {
-        askTheNew();
-        Reading now = clock.read();
-        return votes.isNotAhead(now) && votes.isNotBehind(now) && clock.guard(now);
     }
 
     private void look() {
@@ -144,7 +124,6 @@ final class NeighbourClocks implements AutoCloseable {
 
     private CompletableFuture<Void> take(PeerId peer, OptionalLong answer, Reading asking) {
         if (answer.isEmpty()) {
-            votes.cannotTell(peer);
             return CompletableFuture.completedFuture(null);
         }
         long theirs = answer.getAsLong() - (clock.elapsedNanos() - asking.elapsedNanos()) / 2;
@@ -165,16 +144,6 @@ final class NeighbourClocks implements AutoCloseable {
     /** Whether the neighbours have vouched for this node's time. Peers that cannot connect then have the wrong one. */
     boolean wasRight() {
         return votes.wasRight(clock.read());
-    }
-
-    /** What keeps the node from dealing although its clock is right. */
-    Optional<String> trouble() {
-        long now = clock.wallNanos();
-        long latest = clock.latestNanos();
-        return latest > now + ClockVotes.SKEW_NANOS
-                ? Optional.of("this node has run with a clock that was ahead, and its ledger cannot go back: it neither"
-                        + " pays nor is paid until " + text(latest))
-                : Optional.empty();
     }
 
     private static String text(long nanos) {

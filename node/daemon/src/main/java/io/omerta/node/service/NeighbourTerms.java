@@ -12,11 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * Asks neighbours for their terms. A lock that its provider refuses stays tied up for the whole grace period, so differences are found
- * before one is signed. A false answer only stops payments to the neighbour that gave it. Thread-safe.
+ * Asks neighbours for their terms. A payment to a node with other terms would not reach it, so differences are found before one is signed. A false answer only stops payments to the neighbour that gave it. Thread-safe.
  */
 final class NeighbourTerms {
     private static final String TOPIC = "omerta terms";
@@ -30,11 +29,9 @@ final class NeighbourTerms {
     private final UdpMesh mesh;
     private final Neighbours neighbours;
     private final PeerNames names;
-    private final LongSupplier nowMillis;
     private final EventLog log;
     private final Map<PeerId, Optional<TermsSummary>> answers = new ConcurrentHashMap<>();
     private final TermsSummary own;
-    private volatile boolean hasReserve;
     private int round;
 
     NeighbourTerms(LivePeer peer, UdpMesh mesh, Neighbours neighbours, PeerNames names, EventLog log) {
@@ -42,17 +39,12 @@ final class NeighbourTerms {
         this.mesh = mesh;
         this.neighbours = neighbours;
         this.names = names;
-        this.nowMillis = peer::nowMillis;
         this.log = log;
-        mesh.onRequest(
-                TOPIC,
-                (from, content, answer) ->
-                        answer.accept(own.asSteward(hasReserve).encode()));
+        mesh.onRequest(TOPIC, (from, content, answer) -> answer.accept(own.encode()));
     }
 
     /** To be called every few seconds, by one thread. */
-    void poll(boolean isSteward) {
-        hasReserve = isSteward;
+    void poll() {
         round++;
         answers.keySet().removeIf(peer -> !neighbours.areConnected(peer));
         for (PeerId peer : neighbours.connected()) {
@@ -63,13 +55,9 @@ final class NeighbourTerms {
         }
     }
 
-    /** Asks those that are connected, and waits a few seconds at most. */
-    void refresh(List<PeerId> peers) {
-        peers.stream().filter(neighbours::areConnected).map(this::ask).toList().forEach(CompletableFuture::join);
-    }
-
-    void refreshAll() {
-        refresh(neighbours.connected());
+    /** Asks all that are connected, and waits a few seconds at most. */
+    void refresh() {
+        neighbours.connected().stream().map(this::ask).toList().forEach(CompletableFuture::join);
     }
 
     private CompletableFuture<Boolean> ask(PeerId peer) {
@@ -77,7 +65,7 @@ final class NeighbourTerms {
             if (failure == null) {
                 boolean differed = difference(peer).isPresent();
                 answers.put(peer, TermsSummary.decode(answer));
-                difference(peer).filter(found -> !differed).ifPresent(found -> log.warn(found.text()));
+                difference(peer).filter(found -> !differed).ifPresent(found -> log.warn(found));
             }
             return failure == null;
         });
@@ -87,52 +75,45 @@ final class NeighbourTerms {
         return answers.containsKey(peer);
     }
 
-    boolean isSteward(PeerId peer) {
-        return answers.getOrDefault(peer, Optional.empty())
-                .filter(TermsSummary::isSteward)
-                .isPresent();
-    }
-
     boolean hasBase(PeerId peer, Hash base) {
         return answers.getOrDefault(peer, Optional.empty())
                 .filter(terms -> Objects.equals(base, terms.base()))
                 .isPresent();
     }
 
-    /** Connected members that have left protocol v2, with any base. */
-    List<PeerId> switched() {
-        return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().map(TermsSummary::base).isPresent())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
+    /** Connected members that have any base. */
+    List<PeerId> withBase() {
+        return those(answer -> answer.filter(TermsSummary::hasBase).isPresent());
     }
 
-    /** Connected members whose programs know no grace period. */
+    List<PeerId> withoutBase() {
+        return those(answer -> answer.filter(TermsSummary::hasBase).isEmpty());
+    }
+
+    /** Connected members that must upgrade. */
     List<PeerId> older() {
+        return those(answer -> TermsDifference.runsEarlierProtocol(own, answer));
+    }
+
+    private List<PeerId> those(Predicate<Optional<TermsSummary>> filter) {
         return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().isEmpty())
+                .filter(answer -> filter.test(answer.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }
 
-    Optional<TermsDifference> difference(PeerId peer) {
+    /** Why nothing can be paid to a peer. */
+    Optional<String> difference(PeerId peer) {
         return Optional.ofNullable(answers.get(peer))
-                .flatMap(answer ->
-                        TermsDifference.between(own, answer, names.text(peer), nowMillis.getAsLong() / 1_000));
+                .flatMap(answer -> TermsDifference.between(own, answer, names.text(peer)));
     }
 
-    List<TermsDifference> differences() {
+    List<String> differences() {
         return answers.keySet().stream()
                 .sorted()
                 .map(this::difference)
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** Why nothing can be paid to a peer. */
-    Optional<String> conflict(PeerId peer) {
-        return difference(peer).filter(TermsDifference::blocksPayments).map(TermsDifference::text);
     }
 }

@@ -3,7 +3,6 @@ package io.omerta.node.service;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.ops.EventLog;
-import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -87,7 +86,7 @@ final class Neighbours {
     void clockDiffers(PeerId peer) {
         if (clocks.say(peer)) {
             log.warn(
-                    "a peer's clock differs from this one's by more than " + GossipNode.CLOCK_SKEW_MILLIS / 1_000
+                    "a peer's clock differs from this one's by more than " + ClockVotes.SKEW_NANOS / 1_000_000_000
                             + " s; the one that is wrong must be set",
                     "peer",
                     names.text(peer));

@@ -54,7 +54,7 @@ final class NetworkAccess implements AutoCloseable {
     private final KeyExchange exchange;
     private final Recurring steps;
 
-    /** The newest list that came as a notice. A peer that is turned away everywhere never starts to act, so it cannot take it. */
+    /** The newest list that came as a notice, which the peer may not have taken yet. */
     private Membership noticed;
 
     /** The latest peers that were turned away with a list that contradicts this node's. */
@@ -176,8 +176,7 @@ final class NetworkAccess implements AutoCloseable {
         KeyAccess next = read(
                 newest(),
                 Stream.concat(before.named().stream(), arrived.stream()).toList());
-        if (!next.list().keyIds().equals(before.list().keyIds())
-                && node.peer().listening().isEmpty()) {
+        if (!next.list().keyIds().equals(before.list().keyIds())) {
             // A key whose list a crash has lost would isolate this node.
             var unused = node.peer().lookWhenSynced(Peer::members).join();
             endRentals(peer -> next.cutsOff(peer, before));
@@ -194,7 +193,7 @@ final class NetworkAccess implements AutoCloseable {
     private void endRentals(Predicate<PeerId> isCutOff) {
         rentals.releaseAll(isCutOff);
         SessionBook book = node.peer().book();
-        ShippedTransactions closing = node.peer().terms().closing();
+        ShippedTransactions closing = ShippedTransactions.CLOSING_V3;
         Set<SessionKey> stopped = new HashSet<>();
         Supplier<Stream<SessionKey>> closings = () -> book.machines().entrySet().stream()
                 .flatMap(each ->
@@ -310,7 +309,7 @@ final class NetworkAccess implements AutoCloseable {
                     "the steward has changed the network key. This node gets it from the first listed member that has it, and cannot invite until then");
         } else if (!behind.isEmpty()) {
             warnings.add(
-                    "members with an older program or another list still accept a former network key, so expelled members can trade through them: "
+                    "members with another list still accept a former network key, so expelled members can trade through them: "
                             + members.names(behind)
                             + ". Each must run \"omerta node rekey INVITE\" with a new invite, and then \"omerta node rekey done\"");
         }

@@ -110,7 +110,7 @@ final class NodeAdmin {
         if (request instanceof LedgerRequests.Pay) {
             node.access().requireIn();
         }
-        return node.ledger().answer(node, request);
+        return V3Commands.answer(node, request);
     }
 
     /** Answers first, since the node's end closes the connection. */
@@ -142,7 +142,7 @@ final class NodeAdmin {
         answer.put("grace_period", node.peer().terms().grace().text());
         new NodeMembers(node).describe(answer);
         new MarketStatus(node).describe(answer);
-        node.ledger().describe(node, answer);
+        new V3Status(node).describe(answer);
         answer.put("port", node.port());
         answer.put(
                 "uptime_seconds",
@@ -154,11 +154,10 @@ final class NodeAdmin {
         if (node.access().out().isEmpty()) {
             node.connectivity().lines().forEach(connection::add);
         }
-        V2Status.of(node).ifPresent(ledger -> answer.put("ledger", ledger.summary()));
-        StatusSources.addTo(answer, node);
+        Stream.concat(V3Status.lines(node).stream(), MigrationStatus.lines(node).stream())
+                .forEach(line -> line.addTo(answer));
         answer.put("chain_height", chain.height());
         answer.put("sessions_open", node.peer().book().open());
-        answer.put("accusations_proved", node.peer().book().proofs());
         answer.put("version", NodeBuild.VERSION);
         return answer;
     }
@@ -185,11 +184,10 @@ final class NodeAdmin {
                     .put("round_trip_ms", Math.round(peer.roundTripNanos() / 1e4) / 100.0)
                     .put("silent_s", peer.silentNanos() / 1_000_000_000)
                     .put("queued_bytes", peer.queuedBytes())
-                    .put("sessions", node.peer().book().knowsVersion1Alone(peer.peer()) ? "version 1 only" : "")
                     .put(
                             "terms",
                             older.contains(peer.peer())
-                                    ? "older program"
+                                    ? "must upgrade"
                                     : terms.difference(peer.peer())
                                             .map(found -> "differ")
                                             .orElse(""))
@@ -261,7 +259,7 @@ final class NodeAdmin {
             throw new NodeRefusedException("trust is set by PEER=AMOUNT, and taken away by PEER=0");
         }
         PeerId peer = peer(text.substring(0, equals));
-        ObjectNode answer = new NodeMoney(node).trust(peer, text.substring(equals + 1));
+        ObjectNode answer = new V3Wallet(node).trust(peer, text.substring(equals + 1));
         return node.access().get().list().expelled().contains(peer)
                 ? answer.put("note", "this peer was expelled; the limit counts once the steward admits it again")
                 : answer;
@@ -302,9 +300,7 @@ final class NodeAdmin {
                         .put("ended", machine.state().terminal());
             }
         });
-        if (node.peer().terms().v3() != null) {
-            new V3Payments(node).addSession(session, sessions);
-        }
+        new V3Payments(node).addSession(session, sessions);
         return answer;
     }
 
@@ -340,9 +336,7 @@ final class NodeAdmin {
                                     "the steward has changed the network key, and this node does not have it yet; try again when another member is online"));
         }
         long listed = node.look(Peer::members).grantMicros();
-        InviteDetails details = new InviteDetails(
-                listed > 0 ? listed : new GrantFile(node.folder()).micros(),
-                node.look(peer -> peer.inviteAnchors(node::isConnected)));
+        InviteDetails details = new InviteDetails(listed > 0 ? listed : new GrantFile(node.folder()).micros());
         ObjectNode notes = JSON.createObjectNode();
         List<BootstrapPeer> bootstrap = node.connectivity().inviteAddresses(request, notes);
         NetworkTerms terms = node.folder().networkTerms();
@@ -363,13 +357,7 @@ final class NodeAdmin {
                                         details.addTo(invite, node.identity().signer()),
                                         node.identity().signer())))
                 .put("expires", now.plus(validity).toString());
-        answer.setAll(notes);
-        if (terms.v3() != null) {
-            return answer.put("needs", "a version of omerta that has \"node create\"; older ones refuse this invite");
-        }
-        return terms.grace().days() == 0
-                ? answer
-                : answer.put("needs", "a version of omerta that knows grace periods; older ones refuse this invite");
+        return answer.setAll(notes);
     }
 
     private ObjectNode reload() {

@@ -1,36 +1,28 @@
 package io.omerta.node.service;
 
-import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.StoreDump;
 import io.omerta.node.database.StoreFolders;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.KeyFile;
 import io.omerta.node.identity.SealedBundle;
-import io.omerta.node.link.Link;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.LostChain;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.store.FileJournal;
-import io.omerta.node.udp.UdpMesh;
-import io.omerta.node.udp.UdpSettings;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +46,7 @@ public final class NodeBackup {
             NETWORK,
             "network.key.former",
             "network.key.revoked",
-            "anchors",
             "names",
-            "supply",
             "grant",
             "price",
             "earnings",
@@ -78,8 +68,6 @@ public final class NodeBackup {
     /** A backup is made and read in the heap, which holds it several times. */
     private static final long HISTORY_BYTES_MAX =
             Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private NodeBackup() {}
 
@@ -116,7 +104,7 @@ public final class NodeBackup {
             LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
             byte[] journal = journal(folder, self, warnings);
             // After the journal, so that it has all that the journal's member list names.
-            if (self.terms().v3() != null) {
+            if (!self.terms().awaitsBase()) {
                 new NodeHistory(folder, self)
                         .dump(HISTORY_BYTES_MAX, warnings)
                         .ifPresent(dump -> content.put(HISTORY, dump));
@@ -136,7 +124,7 @@ public final class NodeBackup {
         }
     }
 
-    /** The blocks and acquaintances of the node, without what its sessions have said. */
+    /** The blocks and the member list of the node, without what its sessions have said. */
     private static byte[] journal(NodeFolder folder, LivePeer.Self self, Consumer<String> warnings) throws IOException {
         List<byte[]> entries =
                 Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
@@ -172,21 +160,7 @@ public final class NodeBackup {
             List<BootstrapPeer> ask,
             @Nullable Invite invite,
             char @Nullable [] passphrase,
-            char @Nullable [] seal)
-            throws InterruptedException {
-        restore(from, to, ask, invite, passphrase, seal, step -> {});
-    }
-
-    /** @param progress is told of a step that can take long */
-    public static void restore(
-            Path from,
-            NodeFolder to,
-            List<BootstrapPeer> ask,
-            @Nullable Invite invite,
-            char @Nullable [] passphrase,
-            char @Nullable [] seal,
-            Consumer<String> progress)
-            throws InterruptedException {
+            char @Nullable [] seal) {
         requireNoNode(to);
         try {
             Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : read(from, seal);
@@ -203,7 +177,7 @@ public final class NodeBackup {
                         from + ": there are no terms in it, without which a node knows of nobody's"
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
-            PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase, progress));
+            PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase));
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         }
@@ -234,9 +208,7 @@ public final class NodeBackup {
             Map<String, byte[]> content,
             List<BootstrapPeer> ask,
             @Nullable Invite invite,
-            char @Nullable [] passphrase,
-            Consumer<String> progress)
-            throws InterruptedException {
+            char @Nullable [] passphrase) {
         if (to.origin().isRestoring()) {
             clear(to);
         }
@@ -250,10 +222,7 @@ public final class NodeBackup {
             }
             introduce(ask, to);
             if (!content.containsKey("chain")) {
-                fetch(to, passphrase, progress);
-            }
-            if (invite != null && to.networkTerms().v3() == null) {
-                trustInviter(invite, to, passphrase);
+                beginChain(to, passphrase);
             }
             PeerId restored =
                     to.identity(passphrase, new SecureRandom()).signer().peerId(); // what cannot be opened is no node
@@ -324,9 +293,6 @@ public final class NodeBackup {
         if (new StewardFile(to).isNamedBy(invite)) {
             to.networkKeys().replace(invite.key());
         }
-        if (!Files.exists(to.chain())) {
-            InviteDetails.of(invite).writeAnchors(to);
-        }
         if (!invite.key().networkId().equals(to.network().networkId())) {
             throw new NodeRefusedException(
                     "the invite is to the network " + invite.key().networkId()
@@ -335,23 +301,9 @@ public final class NodeBackup {
                             + " backup without the invite and give that to \"omerta node rekey\"");
         }
 
-        TermsFile.write(to.terms(), new MigrationFiles(to).reconcile(AgreedTerms.of(invite)));
+        TermsFile.write(to.terms(), new MigrationFiles(to).reconcile(TermsFile.of(invite)));
         StewardFile.namedBy(invite).ifPresent(new StewardFile(to)::write);
         introduce(invite.bootstrap(), to);
-    }
-
-    private static void trustInviter(Invite invite, NodeFolder to, char @Nullable [] passphrase) throws IOException {
-        Invite.Terms signed = invite.terms();
-        if (signed == null) {
-            return;
-        }
-        LivePeer.Self self =
-                PeerSetup.self(to, to.identity(passphrase, new SecureRandom()), NodeConfig.read(to.config()));
-        // A time in the future could not be taken back, and no neighbour has checked this computer's clock yet.
-        long millis = Math.min(invite.createdAt().toEpochMilli(), System.currentTimeMillis());
-        try (FileJournal journal = FileJournal.open(to.journal())) {
-            journal.replace(self.trusting(journal.readAll(), signed.inviter(), millis));
-        }
     }
 
     private static void introduce(List<BootstrapPeer> further, NodeFolder to) {
@@ -362,43 +314,18 @@ public final class NodeBackup {
         }
     }
 
-    private static void fetch(NodeFolder to, char @Nullable [] passphrase, Consumer<String> progress)
-            throws InterruptedException {
-        NodeConfig config = NodeConfig.read(to.config());
-        Identity identity = to.identity(passphrase, new SecureRandom());
-        List<BootstrapPeer> members = NodeSettings.bootstrap(config, to);
-        if (members.isEmpty() && !Files.exists(to.peers())) {
+    /** No payment depends on the chain, and the first start continues it after a gap. */
+    private static void beginChain(NodeFolder to, char @Nullable [] passphrase) {
+        if (NodeSettings.bootstrap(NodeConfig.read(to.config()), to).isEmpty() && !Files.exists(to.peers())) {
             throw new NodeRefusedException(
-                    "nobody is known who could be asked for the node's chain: name a member, with --ask HOST:PORT");
+                    "nobody is known who could be asked for the node's history: name a member, with --ask HOST:PORT");
         }
-        NetworkTerms.V3 v3 = to.networkTerms().v3();
-        if (v3 != null) {
-            new StewardFile(to).complete(v3, to.network());
-            // No payment depends on the chain there, and the first start continues it after a gap.
-            ChainFile.write(to.chain(), Chain.begin(0, identity.signer(), new Sha256Hasher()));
-            return;
+        NetworkTerms terms = to.networkTerms();
+        if (!terms.isImported()) {
+            new StewardFile(to).complete(terms, to.network());
         }
-        progress.accept("asking members for this node's chain, for up to two minutes");
-        UdpSettings settings = new UdpSettings(
-                new InetSocketAddress(config.get(ConfigKey.LISTEN_ADDRESS), 0),
-                members,
-                to.peers(),
-                NodeSettings.ofMesh(config, to).mesh());
-        boolean allowsGap = to.networkTerms().metered() != null;
-        Chain chain = LostChain.fetch(
-                        NodeFolder.inProtocol(identity.signer()), allowsGap, HostClock.system(), PATIENCE, listener -> {
-                            try {
-                                Link link = UdpMesh.open(identity, to.network(), settings, listener);
-                                return link;
-                            } catch (IOException e) {
-                                throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
-                            }
-                        })
-                .orElseThrow(() -> NodeRefusedException.passing(
-                        (allowsGap ? "no member has answered" : "no member has sent the chain of this identity")
-                                + " in " + PATIENCE.toMinutes() + " minutes; try again when members of its network, "
-                                + to.network().networkId() + ", are online, or give a new --invite",
-                        null));
-        ChainFile.write(to.chain(), chain);
+        ChainFile.write(
+                to.chain(),
+                Chain.begin(0, to.identity(passphrase, new SecureRandom()).signer(), new Sha256Hasher()));
     }
 }

@@ -87,25 +87,20 @@ public final class NodeExamination implements FolderFiles.Parts {
         Optional<NodeConfig> config = read("configuration", () -> NodeConfig.read(folder.config()));
         Optional<LivePeer.Self> self = FolderFiles.read(folder, config.orElseGet(NodeConfig::initial), passphrase, this)
                 .map(FolderFiles::self);
-        Optional<LivePeer.Self> v3 = self.filter(own -> own.terms().v3() != null);
-        Optional<Boolean> hasFedJournal = v3.flatMap(own -> read("history", () -> readHistory(own)));
-        Optional<Long> writtenMillis = read("journal", () -> {
+        Optional<LivePeer.Self> withLedger = self.filter(own -> !own.terms().awaitsBase());
+        Optional<Boolean> hasFedJournal = withLedger.flatMap(own -> read("history", () -> readHistory(own)));
+        isGood("journal", () -> {
             List<byte[]> journal = readJournal(hasFedJournal.orElseGet(folder.origin()::hadHistory));
-            return self.map(own -> own.lastWrittenMillis(journal)).orElse(0L);
+            withLedger.ifPresent(own -> own.past(journal));
         });
-        isGood("origin", () -> readOrigin(v3.isPresent()));
+        isGood("origin", () -> readOrigin(withLedger.isPresent()));
         if (recomputing != null && hasFedJournal.isPresent() && config.isPresent()) {
-            isGood("ledger", () -> recompute(v3.orElseThrow(), recomputing));
-        } else if (recomputing != null && self.isPresent() && v3.isEmpty()) {
-            recomputing.accept("nothing is recomputed, since only a node of protocol v3 stores its ledger");
+            isGood("ledger", () -> recompute(withLedger.orElseThrow(), recomputing));
+        } else if (recomputing != null && self.isPresent() && withLedger.isEmpty()) {
+            recomputing.accept("nothing is recomputed, since this node has no ledger until it has its base");
         }
         isGood("disk", () -> requireRoom(folder));
         config.ifPresent(own -> isGood("machines", () -> RentingSettings.requirePrograms(own)));
-        // Under protocol v3 neither an early clock nor a restore keeps a node from paying.
-        if (self.isPresent() && v3.isEmpty() && config.isPresent() && writtenMillis.isPresent()) {
-            isGood("clock", () -> NeighbourClocks.requireNotBehind(System.currentTimeMillis(), writtenMillis.get()));
-            isGood("signing", () -> NodeRestore.requireSigning(folder, passphrase));
-        }
         config.filter(any -> !runs()).ifPresent(this::tryPorts);
     }
 
@@ -140,7 +135,7 @@ public final class NodeExamination implements FolderFiles.Parts {
         return journal.entries();
     }
 
-    private void readOrigin(boolean isV3) {
+    private void readOrigin(boolean hasLedger) {
         try {
             if (folder.origin().isCopy()) {
                 note("origin", Verdict.COPIED, "this folder was copied, restored or repaired; the node " + AS_RESTORED);
@@ -148,7 +143,7 @@ public final class NodeExamination implements FolderFiles.Parts {
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
         }
-        if (isV3 && !new StoreFolders(folder.root()).awaitsRebuild()) {
+        if (hasLedger && !new StoreFolders(folder.root()).awaitsRebuild()) {
             V3Folder.lostMark(folder).ifPresent(mark -> noteLoss("origin", mark));
         }
     }

@@ -34,13 +34,13 @@ import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -100,11 +100,6 @@ public record NodeFolder(Path root) {
 
     Path peers() {
         return root.resolve("peers");
-    }
-
-    /** A steward's notes; its reserve and admissions are on its chain. */
-    Path supply() {
-        return root.resolve("supply");
     }
 
     /** The newest recording. */
@@ -223,46 +218,30 @@ public record NodeFolder(Path root) {
             char @Nullable [] passphrase,
             List<BootstrapPeer> members,
             Function<PeerId, NetworkTerms> terms) {
-        return make(network, passphrase, members, terms, List.of());
-    }
-
-    /** The same with the first blocks of its chain, such as a founder's reserve. */
-    public PeerId make(
-            NetworkKey network,
-            char @Nullable [] passphrase,
-            List<BootstrapPeer> members,
-            Function<PeerId, NetworkTerms> terms,
-            List<Struct> blocks) {
         requireNoNode();
         return fresh().alone(() -> {
             Signer signer = create(network, passphrase, new SecureRandom());
             if (!members.isEmpty()) {
                 introduce(members);
             }
-            Chain chain = Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher());
-            for (Struct body : blocks) {
-                chain = chain.append(body, chain.head().timeMillis(), signer, new Sha256Hasher());
-            }
-            found(chain, terms.apply(signer.peerId()));
+            found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), terms.apply(signer.peerId()));
             return signer.peerId();
         });
     }
 
     /**
-     * Makes the first node of a new network of protocol v3, as its steward.
+     * Makes the first node of a new network, as its steward.
      *
-     * @param grace at least seven days
      * @throws NodeRefusedException as above
      */
     public PeerId createNetwork(char @Nullable [] passphrase, long grantMicros, GracePeriod grace) {
         byte[] secret = new byte[NetworkKey.BYTES];
         new SecureRandom().nextBytes(secret);
         NetworkKey key = new NetworkKey(secret);
-        NetworkTerms terms = NetworkTerms.usual().withGrace(grace);
         return make(key, passphrase, List.of(), self -> {
             Appointment first = new Appointment(self, key.networkId());
             new StewardFile(this).write(first);
-            return terms.withV3(NetworkTerms.V3.created(first, grantMicros));
+            return NetworkTerms.created(first, grantMicros, grace, Map.of());
         });
     }
 
@@ -272,13 +251,12 @@ public record NodeFolder(Path root) {
      * @throws NodeRefusedException as above, or if this program cannot read the invite; nothing is written then
      */
     public PeerId joinNetwork(Invite invite, char @Nullable [] passphrase) {
-        NetworkTerms terms = AgreedTerms.of(invite);
+        NetworkTerms terms = TermsFile.of(invite);
         Optional<Appointment> steward = StewardFile.namedBy(invite);
         InviteDetails details = InviteDetails.of(invite);
         return make(invite.key(), passphrase, invite.bootstrap(), self -> {
             steward.ifPresent(new StewardFile(this)::write);
-            details.writeAnchors(this);
-            if (terms.v3() == null) {
+            if (terms.isImported()) {
                 new GrantFile(this).write(details.grantMicros());
             }
             return terms;
@@ -315,18 +293,6 @@ public record NodeFolder(Path root) {
         TermsFile.write(terms(), terms);
         ChainFile.write(chain(), chain);
         origin().settle();
-    }
-
-    /** Writes what a new node has noted before its first start. */
-    public void remember(List<byte[]> entries) {
-        try (FileJournal journal = FileJournal.open(journal())) {
-            entries.forEach(journal::append);
-            journal.sync();
-        } catch (IOException e) {
-            throw new NodeRefusedException(journal() + ": cannot be written: " + FileTrouble.reason(e), e);
-        } catch (JournalException e) {
-            throw new NodeRefusedException(journal() + ": cannot be written: " + e.getMessage(), e);
-        }
     }
 
     /** Writes the members that a new node asks first. */
@@ -441,7 +407,7 @@ public record NodeFolder(Path root) {
         return new NetworkKey(KeyFile.read(networkKey(), KeyFile.Kind.NETWORK, null));
     }
 
-    NetworkTerms networkTerms() {
+    public NetworkTerms networkTerms() {
         NetworkTerms terms = TermsFile.read(terms());
         MigrationFiles files = new MigrationFiles(this);
         return terms.base() != null && files.hasSwitched() ? terms.on(files.requireBase(terms.base())) : terms;
@@ -492,20 +458,6 @@ public record NodeFolder(Path root) {
         }
         if (!Files.isWritable(root)) {
             throw new NodeRefusedException(root + ": the folder cannot be written by this user");
-        }
-    }
-
-    /** Empty unless the node runs the ledger of protocol v3. */
-    public Optional<NetworkTerms.V3> v3() {
-        requireNode();
-        return Optional.ofNullable(networkTerms().v3());
-    }
-
-    /** @throws NodeRefusedException naming what the node lacks, if it runs an earlier protocol */
-    public void requireV3(String feature) {
-        if (v3().isEmpty()) {
-            throw new NodeRefusedException("this network runs protocol v2, which has no " + feature
-                    + "; \"omerta node migrate\" on the steward moves it to v3");
         }
     }
 }

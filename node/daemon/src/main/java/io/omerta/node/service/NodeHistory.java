@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The work on a v3 node's whole store: to open, rebuild, check and back it up. */
+/** The work on a node's whole store: to open, rebuild, check and back it up. */
 final class NodeHistory {
     private static final long PROGRESS_NANOS = Duration.ofSeconds(10).toNanos();
     private static final String OWNER = "host.owner";

@@ -72,7 +72,7 @@ final class NodeHttp {
                         List.of("VM", "Provider", "State", "Image", "Credits an hour", "Until", "Problem"),
                         rented(node),
                         "None.");
-        market.addTo(page, status);
+        market.addTo(page);
         return JobSection.addTo(page, node.folder().machineSocket(), node.names())
                 .heading("Peers")
                 .table(

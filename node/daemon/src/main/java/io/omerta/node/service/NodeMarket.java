@@ -3,25 +3,21 @@ package io.omerta.node.service;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.config.Pricing;
+import io.omerta.node.earnings.DailyPrice;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.offer.HourlyPrice;
-import io.omerta.node.supply.DailyPrice;
 import io.omerta.node.swarm.Preference;
 import io.omerta.node.swarm.ProviderRisks;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.V2Reserve;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.supply.Grant;
-import io.omerta.protocol.supply.SupplyPolicy;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's prices and order of providers. The peer's thread reads both, so they are kept here and refreshed in the background. */
 final class NodeMarket {
+    /** What prices by balance go by in an imported network that has no grant. */
+    private static final long GRANT_MICROS_IF_NONE = 160_000_000;
+
     private final Supplier<NodeConfig> config;
     private final EventLog log;
     private final long joinedGrantMicros;
@@ -49,8 +48,8 @@ final class NodeMarket {
         this.config = config;
         this.log = log;
         this.root = folder.root();
-        NetworkTerms.V3 v3 = folder.networkTerms().v3();
-        this.joinedGrantMicros = Math.max(new GrantFile(folder).micros(), v3 == null ? 0 : v3.grantMicros());
+        this.joinedGrantMicros =
+                Math.max(new GrantFile(folder).micros(), folder.networkTerms().grantMicros());
         this.daily = new DailyPrice(folder.root().resolve("price"), log::warn);
     }
 
@@ -74,12 +73,15 @@ final class NodeMarket {
                 known);
     }
 
-    /** On protocol v3, ranks providers by risk from now on, and returns what has to be shared with the neighbours. */
+    /** Ranks providers by risk from now on, and returns what has to be shared with the neighbours. Complaints name the network, so they need its base. */
     Optional<ProviderRisks> openRisks(LivePeer peer, NodeIdentity identity) {
-        NetworkTerms.V3 v3 = peer.terms().v3();
-        if (v3 != null) {
+        if (!peer.terms().awaitsBase()) {
             risks = new ProviderRisks(
-                    root, identity.peerId(), ComplaintList.Keys.of(identity, v3.id()), peer::nowMillis, log::warn);
+                    root,
+                    identity.peerId(),
+                    ComplaintList.Keys.of(identity, peer.terms().network().id()),
+                    peer::nowMillis,
+                    log::warn);
         }
         return Optional.ofNullable(risks);
     }
@@ -110,13 +112,12 @@ final class NodeMarket {
             daily.reset();
             return;
         }
-        Optional<DailyPrice.Reading> due = peer.look(own -> own.money()
-                        .filter(money -> money.isAwake()
-                                && daily.isDue(SupplyPolicy.day(money.nowSeconds()), V2Reserve.fundedMicros(own)))
-                        .map(money -> DailyPrice.Reading.of(own, grantMicros(own))))
+        Optional<DailyPrice.Reading> due = peer.look(own -> ProtocolV3.ledger(own)
+                        .filter(daily::isDue)
+                        .map(ledger -> DailyPrice.Reading.of(ledger, grantMicros(own))))
                 .join();
-        // An account of protocol v3 keeps a few fees, so it is empty only until its first money has arrived.
-        if (due.isPresent() && (peer.terms().v3() == null || due.get().holdingMicros() > 0)) {
+        // An account keeps a few fees, so it is empty only until its first money has arrived.
+        if (due.isPresent() && due.get().holdingMicros() > 0) {
             daily.update(due.get());
             log.info("price updated", "now", daily.explanation());
         }
@@ -126,13 +127,13 @@ final class NodeMarket {
         return LongStream.of(peer.members().grantMicros(), joinedGrantMicros)
                 .filter(micros -> micros > 0)
                 .findFirst()
-                .orElse(Grant.DEFAULT.micros());
+                .orElse(GRANT_MICROS_IF_NONE);
     }
 
     private static Predicate<PeerId> admitted(Peer peer) {
         Membership list = peer.members();
         PeerId self = peer.chain().owner();
-        List<PeerId> anchors = peer.money().map(PeerLedger::anchors).orElse(List.of());
+        List<PeerId> anchors = ProtocolV3.ledger(peer).orElseThrow().anchors();
         return provider ->
                 list.number() == 0 || list.isListed(provider) || provider.equals(self) || anchors.contains(provider);
     }

@@ -9,8 +9,8 @@ import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -36,18 +36,13 @@ final class NodeMembers {
     /** Makes the peer follow the steward that the folder names. */
     void follow() {
         Optional<Appointment> named = new StewardFile(node.folder()).read();
-        // While the peer listens, an earlier command may still be waiting.
-        if (node.peer().isMetered()
-                && (node.peer().listening().isPresent()
-                        || !named.equals(node.look(Peer::members).appointment()))) {
+        if (!named.equals(node.look(Peer::members).appointment())) {
             command(new MemberCommand.Follow(named.orElse(null)));
         }
     }
 
     void command(MemberCommand command) {
-        if (!node.peer().command(command.toInput())) {
-            throw new NodeRefusedException(NodeMoney.BUSY);
-        }
+        node.command(command.toInput());
     }
 
     /** Returns the list once all commands so far are on the disk. Before that, a crash would undo what the owner is told. */
@@ -67,7 +62,6 @@ final class NodeMembers {
     /** @throws NodeRefusedException starting with the outcome, if this node cannot sign that list now */
     void requireSignable(MemberCommand command, String outcome) {
         node.access().requireIn();
-        new NodeMoney(node).requireActing();
         obstacle(membership(), command).ifPresent(why -> {
             throw new NodeRefusedException(outcome + ", because the member list cannot be changed: " + why);
         });
@@ -107,9 +101,7 @@ final class NodeMembers {
                     .orElse(NO_STEWARD));
         }
         PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
-        boolean needsLedger = command instanceof MemberCommand.Admit || command instanceof MemberCommand.HandOver;
         return frozen(list)
-                .or(() -> needsLedger ? V2BaseWatch.obstacle(node) : Optional.empty())
                 .or(() -> node.admissions().obstacle(next))
                 .or(() -> node.look(
                         peer -> peer.memberNode().flatMap(members -> members.refusal(command, peer.chain()))));
@@ -182,9 +174,9 @@ final class NodeMembers {
 
     /** Anybody can claim a steward, so only trusted neighbours are reported. */
     private Optional<String> otherSteward(Membership list) {
-        List<PeerId> others = node.look(peer -> peer.money().map(PeerLedger::neededPeers).orElse(List.of()).stream()
-                .filter(juror -> peer.memberNode()
-                        .flatMap(members -> members.appointmentOf(juror))
+        List<PeerId> others = node.look(peer -> ProtocolV3.ledger(peer).orElseThrow().neededPeers().stream()
+                .filter(witness -> peer.memberNode()
+                        .flatMap(members -> members.appointmentOf(witness))
                         .filter(theirs -> !Optional.of(theirs).equals(list.appointment()))
                         .isPresent())
                 .toList());

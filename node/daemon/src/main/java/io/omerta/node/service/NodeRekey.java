@@ -9,7 +9,6 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
 final class NodeRekey {
@@ -81,18 +79,20 @@ final class NodeRekey {
                 .setAll(details);
     }
 
-    /** A ledger of protocol v3 is bound to its network, and would take nothing of another. */
+    /** A ledger is bound to its network, and would take nothing of another. */
     private void requireSameNetwork(Invite invite) {
-        NetworkTerms.V3 own = node.peer().terms().v3();
-        if (own != null && !Objects.equals(own.id(), networkOf(AgreedTerms.of(invite)))) {
+        NetworkTerms own = node.peer().terms();
+        NetworkTerms theirs = TermsFile.of(invite);
+        boolean isSame = own.awaitsBase()
+                ? theirs.isImported()
+                : own.network()
+                        .id()
+                        .equals(Objects.requireNonNullElse(
+                                theirs.base(), theirs.network().id()));
+        if (!isSame) {
             throw new NodeRefusedException(
-                    "nothing was changed, because this invite is of another network, or of a member that has not switched to protocol v3; ask another member for one, or run \"omerta node join\" with another folder");
+                    "nothing was changed, because this invite is of another network, or of a member that lacks the base; ask another member for one, or run \"omerta node join\" with another folder");
         }
-    }
-
-    private static @Nullable Hash networkOf(NetworkTerms terms) {
-        NetworkTerms.V3 created = terms.v3();
-        return created == null ? terms.base() : created.id();
     }
 
     /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */
@@ -109,9 +109,6 @@ final class NodeRekey {
         new SecureRandom().nextBytes(secret);
         NetworkKey key = new NetworkKey(secret);
         keys.change(key);
-        if (!node.peer().isMetered() && steward.read().isEmpty()) {
-            return;
-        }
         steward.appoint(node.peerId(), key);
         members.follow();
         if (former.grantMicros() > 0) {
@@ -129,7 +126,7 @@ final class NodeRekey {
         }
     }
 
-    /** A node that got the key through an older program takes only the steward. */
+    /** A node that has the key already takes only the steward. */
     private void take(Invite invite, ObjectNode details) {
         Optional<Appointment> named = StewardFile.namedBy(invite);
         boolean hasKey = invite.key().networkId().equals(node.folder().network().networkId());

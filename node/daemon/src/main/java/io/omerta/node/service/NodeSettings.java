@@ -4,11 +4,8 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.MeshSettings;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.node.udp.UdpSettings;
-import io.omerta.protocol.peer.NodeLimits;
-import io.omerta.protocol.peer.PeerLimits;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +13,6 @@ import java.util.List;
 /** What the parts of a node are told of its configuration. */
 final class NodeSettings {
     private NodeSettings() {}
-
-    static PeerLimits ofPeer(NodeConfig config, NetworkTerms terms) {
-        if (terms.v3() != null) {
-            return NodeLimits.V3; // which has no chain gossip to configure
-        }
-        return (terms.metered() != null ? NodeLimits.V2 : NodeLimits.V1)
-                .withIntervals(
-                        config.get(ConfigKey.KEEPALIVE_MILLIS),
-                        config.get(ConfigKey.COMPARISON_MILLIS),
-                        config.get(ConfigKey.REQUEST_MILLIS));
-    }
 
     static UdpSettings ofMesh(NodeConfig config, NodeFolder folder) {
         return new UdpSettings(

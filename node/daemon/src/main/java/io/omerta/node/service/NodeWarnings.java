@@ -12,35 +12,25 @@ final class NodeWarnings {
     private NodeWarnings() {}
 
     static List<String> of(RunningNode node) {
-        List<String> warnings = new ArrayList<>(new NodeRestore(node).warnings());
+        List<String> warnings = new ArrayList<>(new V3Restore(node).warnings());
         warnings.addAll(node.invariants().warnings());
-        changedTerms(node)
-                .or(() -> V2Warnings.missedSwitch(node))
-                .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
-        if (node.wrongClock().isEmpty() && node.access().out().isEmpty()) { // else it is among the troubles
-            node.look(peer -> V2Warnings.offline(peer, node)).ifPresent(warnings::add);
-        }
-        node.look(peer -> peer.money().map(V2Wallet::of))
-                .flatMap(V2Wallet::disputeWarning)
-                .ifPresent(warnings::add);
+        changedTerms(node).ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
         warnings.addAll(node.access().warnings());
         new NodeRekey(node).warning().ifPresent(warnings::add);
         new NodeMembers(node).warning().ifPresent(warnings::add);
         warnings.addAll(node.nameExchange().warnings());
-        node.look(peer -> V2Warnings.missingWitnesses(peer, node)).ifPresent(warnings::add);
-        V2Status.of(node).flatMap(V2Status::warning).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
         warnings.addAll(node.journalCare().warnings());
         node.unconfined().ifPresent(warnings::add);
         warnings.addAll(node.providerWarnings());
-        warnings.addAll(node.ledger().warnings(node));
+        if (node.wrongClock().isEmpty()) { // else it is among the troubles
+            V3Clock.doubt(node).ifPresent(warnings::add);
+        }
         return warnings;
     }
 
     private static List<String> differences(RunningNode node) {
-        List<String> all = node.neighbourTerms().differences().stream()
-                .map(TermsDifference::text)
-                .toList();
+        List<String> all = node.neighbourTerms().differences();
         return all.size() <= NEIGHBOURS_NAMED_MAX
                 ? all
                 : List.of(all.get(0), all.size() + " neighbours have other terms; \"omerta node peers\" marks them");

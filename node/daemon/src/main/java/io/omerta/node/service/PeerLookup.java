@@ -2,7 +2,6 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.PeerName;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -25,22 +24,16 @@ final class PeerLookup {
     Stream<PeerId> known() {
         return Stream.of(
                         node.members(),
-                        new NodeMoney(node).partners(),
+                        node.ledger().read(own -> own.belief().known()),
                         node.admissions().own(),
                         node.look(Peer::members).listed(),
                         node.look(Peer::members).expelled())
                 .flatMap(List::stream);
     }
 
-    /** Also those that it met long ago, or knows only from the ledger. */
+    /** Also those that it knows only from the ledger. */
     Stream<PeerId> everybody() {
-        return Stream.concat(
-                known(),
-                Stream.concat(node.look(Peer::acquaintances).stream(), node.look(PeerLookup::accounts).stream()));
-    }
-
-    private static List<PeerId> accounts(Peer peer) {
-        return peer.money().stream().flatMap(PeerLedger::accounts).toList();
+        return Stream.concat(known(), node.ledger().read(own -> own.accounts().toList()).stream());
     }
 
     boolean isSelf(String text) {

@@ -9,10 +9,9 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.store.ChainArchive;
-import io.omerta.node.store.FileStatementStore;
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.peer.NodeLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,16 +28,14 @@ final class PeerSetup {
                 inProtocol,
                 folder.chainOf(inProtocol).withArchive(new ChainArchive(folder.root(), identity.peerId())),
                 terms,
-                NodeSettings.ofPeer(config, terms),
+                NodeLimits.V3,
                 Introductions.of(identity.peerId(), terms, folder),
                 config.get(ConfigKey.MACHINES_PRICE),
-                config.get(ConfigKey.PROVEN_MILLIS),
-                new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)),
-                FileStatementStore.in(folder.journal().toAbsolutePath().resolveSibling("")),
+                config.get(ConfigKey.FORGIVEN_PERCENT),
                 memberMicros(config));
     }
 
-    /** What a listed member is trusted for under protocol v3. */
+    /** What a listed member is trusted for . */
     static long memberMicros(NodeConfig config) {
         OfferTerms offered = RentingSettings.offered(config);
         return Price.ofSeconds(

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
-/** The store with which a recording of protocol v3 begins. It lies beside the recording, and shares its files with the node's. */
+/** The store with which a recording begins. It lies beside the recording, and shares its files with the node's. */
 final class RecordedLedger {
     private RecordedLedger() {}
 
@@ -36,13 +36,10 @@ final class RecordedLedger {
 
     /** @throws NodeRefusedException if the store is missing */
     static Replay.Result replay(Path recording, LivePeer.Self self, PeerObserver observer, LongConsumer clock) {
-        if (self.terms().v3() == null) {
-            return Replay.run(recording, ports -> self.replayed(ports, observer), clock);
-        }
         if (!DiskStore.existsIn(beside(recording))) {
             throw new NodeRefusedException(
                     beside(recording)
-                            + ": this folder is missing, and a recording of protocol v3 begins with the ledger in it; copy it with the recording, or start the node, which records anew");
+                            + ": this folder is missing, and a recording begins with the ledger in it; copy it with the recording, or start the node, which records anew");
         }
         try (DiskStore store = DiskStore.read(beside(recording))) {
             return Replay.run(recording, ports -> self.replayed(ports, observer, store), clock);

@@ -14,8 +14,8 @@ import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.ReturnGate;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.provider.HostedVm;
@@ -24,10 +24,11 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.WrongClock;
-import io.omerta.protocol.gossip.GossipRefusal;
-import io.omerta.protocol.peer.ChainRecovery;
+import io.omerta.protocol.host.Input;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -43,7 +44,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +58,10 @@ public final class RunningNode implements AutoCloseable {
     public record Start(
             NodeFolder folder, NodeConfig config, char @Nullable [] passphrase, HostClock clock, EventLog log) {}
 
-    /** After so long without a neighbour, the node opens its local API although its peer does not act. */
-    private static final int ALONE_SECONDS = 2;
-
-    /** The same with neighbours, whose answers as a rule let the peer act long before. */
-    private static final int UNANSWERED_SECONDS = 30;
+    private static final Duration TERMS_PERIOD = Duration.ofSeconds(3);
 
     private final Start start;
-    private final LedgerServices ledger;
+    private final V3Folder history;
     private final EventLog log;
     private final GuardedClock clock;
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -82,10 +78,9 @@ public final class RunningNode implements AutoCloseable {
     private final Identity identity;
     private final JournalCare care;
     private final LedgerWatch invariants;
-    private final Beginning beginning;
     private final LivePeer peer;
-    private final Succession succession;
-    private final ReturnGate<UdpMesh> gate;
+    private final LiveLedger ledger;
+    private final Optional<V3Migration> migration;
     private final UdpMesh mesh;
     private final NetworkAccess access;
     private final NeighbourClocks clocks;
@@ -98,8 +93,8 @@ public final class RunningNode implements AutoCloseable {
 
     private RunningNode(Start start, Supplier<JsonNode> page) throws IOException {
         this.start = start;
-        this.ledger = LedgerServices.of(start);
-        this.settings = new LiveConfig(start, ledger);
+        this.history = new V3Folder(start);
+        this.settings = new LiveConfig(start);
         this.log = start.log();
         this.clock = new GuardedClock(start.clock());
         this.invariants = new LedgerWatch(log);
@@ -118,7 +113,7 @@ public final class RunningNode implements AutoCloseable {
             FolderFiles files = FolderFiles.require(folder, config, start.passphrase());
             this.identity = files.identity();
             LivePeer.Self self = files.self();
-            ledger.open(file, self, this::opened);
+            history.open(file, self, this::opened);
             this.care = new JournalCare(
                     file,
                     this::ownPeer,
@@ -129,58 +124,30 @@ public final class RunningNode implements AutoCloseable {
             care.makeRoom();
             this.office = opened(RentalServices.open(providing.setup(neighbours), book));
             opened(providing.watch(office, book, this::stop));
-            book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
-            book.onGossipRefused((from, reason) -> {
-                if (reason == GossipRefusal.WRONG_TIME) {
-                    neighbours.clockDiffers(from);
-                }
-            });
-            book.onEarlierVersion(peer -> log.warn(
-                    "a peer sends no payment gossip, and neither rents from the other until it does: its program knows only"
-                            + " sessions of protocol v1 and has to be upgraded, or it is not ready yet after a start or a restore",
-                    "peer",
-                    names.text(peer)));
             LivePeer.Ports ports = new LivePeer.Ports(
                     care.journal(),
                     config.get(ConfigKey.RECORDING) ? opened(PeerSetup.recorder(folder, config)) : null,
                     office,
                     clock,
                     ended);
-            boolean isCopy = folder.origin().isCopy();
-            this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
-            CompletableFuture<Void> acting = new CompletableFuture<>();
-            CompletableFuture<NeighbourClocks> asking = new CompletableFuture<>();
-            this.peer = opened(ledger.start(new LedgerServices.Launch(
-                    self,
-                    ports,
-                    book,
-                    beginning,
-                    clock,
-                    asking,
-                    () -> acting.complete(null),
-                    ended::end,
-                    this::opened)));
-            if (!ledger.bearsEarlierTime()) {
-                NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
-            }
-            opened(care.watch(peer, own -> ledger.mayCheckpoint(this, own)));
+            this.peer = opened(LivePeer.start(self, history.ports(ports), book));
+            this.ledger = new LiveLedger(peer);
+            opened(care.watch(peer));
             opened(new IdleWatch(folder, this::freeMemory).start());
-            ledger.prepare(this);
-            this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
-            this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
-            this.mesh = gate.link();
+            new NodeMembers(this).follow();
+            admissions().found();
+            this.migration = V3Migration.begin(this);
+            this.mesh = peer.connect(this::openMesh);
             PeerVersions.serve(mesh);
-            if (ledger.asksFirst()) {
-                var unused = acting.thenRun(gate::watch);
-            }
             this.access = opened(new NetworkAccess(this, mesh, office, log));
             this.connectivity = opened(
                     new Connectivity(mesh, office.publicAddresses(), identity.peerId(), folder, config, names, log));
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
-            asking.complete(clocks);
-            opened(Company.keep(peer, mesh, neighbours));
+            // Until the neighbours agree with the computer's clock, the node follows each correction of it.
+            opened(Recurring.until("clock", Duration.ofSeconds(1), clocks::confirm));
             this.neighbourTerms = new NeighbourTerms(peer, mesh, neighbours, names, log);
-            ledger.serve(this, mesh, this::opened);
+            opened(new Recurring("terms", Duration.ofSeconds(1), TERMS_PERIOD, neighbourTerms::poll));
+            serveLedger();
             book.findConflictsWith(this::conflict);
             new NodeMetrics(registry, this).watch(office);
             providing
@@ -196,14 +163,7 @@ public final class RunningNode implements AutoCloseable {
             office.answerOn(server);
             opened(() -> server.withdraw(admin));
             providing.follow(access);
-            var unused = acting.thenRun(() -> serveMachines(true, isCopy));
-            CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS).execute(() -> {
-                if (!neighbours.areThere()) {
-                    serveMachines(false, isCopy);
-                }
-            });
-            CompletableFuture.delayedExecutor(UNANSWERED_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> serveMachines(false, isCopy));
+            office.serve(mesh, peer, identity.peerId());
         } catch (IOException | RuntimeException e) {
             abandon();
             // If the peer has ended, as on a full disk, the step that failed has only found it gone.
@@ -240,48 +200,43 @@ public final class RunningNode implements AutoCloseable {
     /** The heap shrinks only in a full collection, to which an idle node never comes. */
     private void freeMemory() {
         var unused = peer.look(any -> {
-            ledger.dropCaches();
+            history.dropCache();
             System.gc();
             return true;
         });
     }
 
-    private void doubt() {
-        ended.end(beginning.doubt());
-    }
-
-    private ReturnGate.Setup gateSetup(LivePeer.Self self) {
-        return new ReturnGate.Setup(self.identity(), beginning.patience(), start.clock(), peer, this::doubt, ended);
-    }
-
+    /** Of two nodes with one identity the later one ends, being the copy. */
     private void meetTwin(Neighbours.Twin twin) {
         var unused = peer.look(known -> {
-            if (twin.isBelieved(neighbours.connected(), neighbour -> Succession.believedMicros(known, neighbour))) {
-                boolean wasAway = gate.wasAwaySince(twin.beganMillis());
-                succession
-                        .ending(twin, peer.listening().isEmpty(), wasAway, peer.nowMillis())
-                        .ifPresent(why -> ended.end(beginning.giveWay(why)));
+            V3Ledger own = ProtocolV3.ledger(known).orElseThrow();
+            if (twin.beganMillis() < beganMillis
+                    && twin.isBelieved(neighbours.connected(), neighbour -> own.belief()
+                            .believedMicros(neighbour, own.nowSeconds()))) {
+                start.folder().origin().doubt();
+                ended.end(new NodeRefusedException("another node runs under this identity: it " + twin.text()
+                        + ". This one began later and ends; keep one of the two folders and remove the other"));
             }
             return true;
         });
     }
 
     private CompletableFuture<Long> weightMicros(PeerId neighbour) {
-        return peer.look(known ->
-                known.money().map(money -> money.weightMicros(neighbour)).orElse(0L));
+        return peer.look(known -> ProtocolV3.ledger(known).orElseThrow().weightMicros(neighbour));
     }
 
-    /** Paid sessions wait until the peer acts: what it repeats of its journal must move no VM. */
-    private void serveMachines(boolean acts, boolean isCopy) {
-        try {
-            if (acts) {
-                office.serve(mesh, peer, identity.peerId());
-            } else {
-                office.serveEarly(mesh, peer, identity.peerId(), isCopy);
+    private void serveLedger() {
+        registry.register(new V3Metrics(this));
+        opened(invariants.watch(peer, LedgerWatch.PERIOD));
+        opened(Company.keep(peer, mesh, neighbours));
+        ledger.listen(new LimitLog(names, log));
+        ledger.listen(new V3Observer() {
+            @Override
+            public void listIgnored(String why) {
+                log.warn(why);
             }
-        } catch (IOException e) {
-            ended.end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
-        }
+        });
+        migration.ifPresent(moved -> opened(moved.serve(mesh)));
     }
 
     /** Machines that run here, and would end with the node. */
@@ -363,28 +318,16 @@ public final class RunningNode implements AutoCloseable {
             troubles.add(access.out().orElse("no peer is connected"));
         }
         wrongClock.ifPresent(troubles::add);
-        if (neighbours.areThere()) {
-            // A neighbour that has just come is about to be asked.
-            peer.listening()
-                    .map(state -> state == ChainRecovery.State.ALONE ? ChainRecovery.State.ASKING : state)
-                    .or(() -> gate.isAway() ? Optional.of(ChainRecovery.State.ASKING) : Optional.empty())
-                    .filter(state -> state != ChainRecovery.State.CLOCK_IN_DOUBT || wrongClock.isEmpty())
-                    .ifPresent(state -> troubles.add(state.meaning()));
-        }
-        clocks.trouble().filter(any -> !ledger.bearsEarlierTime()).ifPresent(troubles::add);
         troubles.addAll(office.troubles());
         return troubles;
     }
 
-    /** Why a peer would not take this node's lock, whose money would then be tied up for the grace period. */
+    /** Why a peer would not take this node's payment or lock. */
     private Optional<String> conflict(PeerId other) {
-        return access.obstacle(other).or(() -> neighbourTerms.conflict(other)).or(() -> wrongClock()
-                .filter(why -> ledger instanceof V3Services
-                        || (neighbours.withOtherClocks().contains(other)
-                                && WrongClock.isMeasured(clocks.offsetNanos()))));
+        return access.obstacle(other).or(() -> neighbourTerms.difference(other)).or(this::wrongClock);
     }
 
-    /** What to tell the owner if most peers have another time. Under protocol v3 the node then signs no payment or lock. */
+    /** What to tell the owner if most peers have another time. The node then signs no payment or lock. */
     Optional<String> wrongClock() {
         return neighbours.haveOtherClocks() && !clocks.wasRight()
                 ? Optional.of(WrongClock.text(clocks.offsetNanos()))
@@ -423,29 +366,21 @@ public final class RunningNode implements AutoCloseable {
         return connectivity;
     }
 
-    LedgerServices ledger() {
+    LiveLedger ledger() {
         return ledger;
     }
 
+    V3Folder history() {
+        return history;
+    }
+
     Admissions admissions() {
-        return ledger.admissions(this);
+        return new Admissions(this);
     }
 
-    /** @throws NodeRefusedException if the network runs protocol v2 */
-    V3Services v3() {
-        if (ledger instanceof V3Services v3) {
-            return v3;
-        }
-        throw new NodeRefusedException(
-                "this network does not run protocol v3; its steward can move it with \"omerta node migrate\"");
-    }
-
-    /** @throws NodeRefusedException if the network runs protocol v3 */
-    Community community() {
-        if (ledger instanceof V2Services v2) {
-            return v2.community();
-        }
-        throw new NodeRefusedException("this network runs protocol v3, which has no reserve");
+    /** Empty unless the node has a base. */
+    Optional<V3Migration> migration() {
+        return migration;
     }
 
     NeighbourTerms neighbourTerms() {
@@ -504,6 +439,13 @@ public final class RunningNode implements AutoCloseable {
 
     Map<PeerId, String> peerVersions() {
         return PeerVersions.ask(mesh, neighbours.connected());
+    }
+
+    /** @throws NodeRefusedException if the peer has no room for it */
+    void command(Input.Command input) {
+        if (!peer.command(input)) {
+            throw new NodeRefusedException("the node is too busy to take a command; try again in a moment");
+        }
     }
 
     /** Looks at the peer between two inputs. */

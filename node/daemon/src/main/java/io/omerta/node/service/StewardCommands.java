@@ -95,7 +95,7 @@ final class StewardCommands {
             node.call(successor);
             throw new NodeRefusedException(NOT_HANDED_OVER + ", because " + name
                     + (node.isConnected(successor)
-                            ? " is still starting, or does not follow this member list; an older program needs an upgrade and \"omerta node rekey INVITE\""
+                            ? " is still starting, or does not follow this member list; then it needs \"omerta node rekey INVITE\""
                             : " is not connected; try again when it is online"));
         }
         members.sign(new MemberCommand.HandOver(successor), NOT_HANDED_OVER);

@@ -32,7 +32,7 @@ public final class StewardFile {
     }
 
     /**
-     * The steward that an invite names; none in invites of older programs.
+     * The steward that an invite names; none if its maker follows none.
      *
      * @throws NodeRefusedException if this program cannot read it
      */
@@ -81,7 +81,7 @@ public final class StewardFile {
      *
      * @throws NodeRefusedException if the terms cannot tell, since the key is not the one with which the network was created
      */
-    void complete(NetworkTerms.V3 terms, NetworkKey key) {
+    void complete(NetworkTerms terms, NetworkKey key) {
         if (read().isPresent()) {
             return;
         }

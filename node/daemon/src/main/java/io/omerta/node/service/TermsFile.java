@@ -1,14 +1,12 @@
 package io.omerta.node.service;
 
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.identity.Invite;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.peer.StoredTerms;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.node.store.SharedFile;
-import io.omerta.protocol.health.Beacon;
-import io.omerta.protocol.money.CarriedBalances;
-import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
@@ -16,50 +14,36 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
-import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The terms of a network in a file: the same bytes for all its members. */
-final class TermsFile {
-    /** As it was while there was version 1 alone. */
-    private static final StructShape FIRST_SHAPE = StructShape.of("NETWORK_TERMS", "parameters", "grants", "start");
+public final class TermsFile {
+    private static final String NAME = "NETWORK_TERMS";
+    private static final List<String> FIELDS =
+            List.of("parameters", "grants", "start", "metered", "carried_from", "carried");
 
-    private static final StructShape SHAPE =
-            StructShape.of("NETWORK_TERMS", "parameters", "grants", "start", "metered");
-    private static final StructShape METERED = StructShape.of("METERED", "parameters", "accounts");
-    /** Earlier programs refuse this, instead of reading it without the balances. */
-    private static final StructShape CARRYING_SHAPE =
-            StructShape.of("NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried");
+    private static final StructShape CREATED = shape(FIELDS.size(), "v3");
+    private static final StructShape CREATION = StructShape.of("V3", "id", "founder", "grant");
+    private static final StructShape ON_BASE = shape(FIELDS.size(), "base");
 
-    /** Programs without protocol v3 refuse this, and tell their owners to upgrade. */
-    private static final StructShape V3_SHAPE = StructShape.of(
-            "NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried", "v3");
+    /** Of a node that lacks its base; the field has the base's id once that is known. Earlier releases refuse it, and so cannot run on an imported journal. */
+    private static final StructShape WAITING = shape(FIELDS.size(), "imported");
 
-    /** The same for a network that has moved to v3. It keeps its terms of v2, with which a member reads its old journal. */
-    private static final StructShape BASE_SHAPE = StructShape.of(
-            "NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried", "base");
-
-    private static final StructShape V3 = StructShape.of("V3", "id", "founder", "grant");
-    private static final StructShape PAIR = StructShape.of("PAIR", "key", "value");
-    private static final StructShape START = StructShape.of("START", "beacon", "anchor_chain");
-
-    /**
-     * The grace period is stored as a parameter with this name. Older programs refuse it with "no transaction has a parameter" and the
-     * name, which thus tells their owners what to do. For an unknown shape they would report damaged terms.
-     */
-    private static final String GRACE_KEY = "for a grace period; upgrade omerta to use this network";
-
-    private static final StructShape GRACE = StructShape.of("GRACE", "days", "from");
+    /** Those of networks that ran an earlier protocol, the latest first. */
+    private static final List<StructShape> EARLIER = List.of(shape(FIELDS.size()), shape(4), shape(3));
 
     private TermsFile() {}
+
+    private static StructShape shape(int leading, String... more) {
+        return StructShape.of(
+                NAME,
+                Stream.concat(FIELDS.stream().limit(leading), Stream.of(more)).toArray(String[]::new));
+    }
 
     static void write(Path file, NetworkTerms terms) {
         try {
@@ -71,66 +55,40 @@ final class TermsFile {
 
     /** The bytes that all members have in common. */
     static byte[] encode(NetworkTerms terms) {
-        NetworkTerms.FirstBeacon start = terms.start();
-        NetworkTerms.Metered metered = terms.metered();
-        List<Value> values = new ArrayList<>(List.of(
-                pairs(terms.parameters()),
-                amounts(terms.grantsMicros()),
-                start == null
-                        ? Value.Absent.INSTANCE
-                        : Struct.of(START, start.beacon().toStruct(), start.anchorChain()),
-                metered == null
-                        ? Value.Absent.INSTANCE
-                        : Struct.of(METERED, pairs(parametersWithGrace(metered)), amounts(metered.accountsMicros()))));
-        NetworkTerms.V3 v3 = terms.v3();
-        if (metered == null
-                || (v3 == null && terms.base() == null && metered.carried().equals(CarriedBalances.NONE))) {
-            return CanonicalEncoder.encode(Struct.of(SHAPE, values));
-        }
-        values.add(new Value.Int(metered.carried().fromSeconds()));
-        values.add(amounts(metered.carried().changesMicros()));
-        if (terms.base() != null) {
-            values.add(terms.base());
-            return CanonicalEncoder.encode(Struct.of(BASE_SHAPE, values));
-        }
-        if (v3 == null) {
-            return CanonicalEncoder.encode(Struct.of(CARRYING_SHAPE, values));
-        }
-        values.add(Struct.of(V3, v3.id(), v3.founder(), new Value.Int(v3.grantMicros())));
-        return CanonicalEncoder.encode(Struct.of(V3_SHAPE, values));
+        return encode(terms, terms.stored());
     }
 
-    private static SortedMap<String, Value> parametersWithGrace(NetworkTerms.Metered metered) {
-        SortedMap<String, Value> parameters = new TreeMap<>(metered.parameters());
-        GracePeriod grace = metered.grace();
-        if (grace.days() > 0) {
-            parameters.put(
-                    GRACE_KEY, Struct.of(GRACE, new Value.Int(grace.days()), new Value.Int(grace.fromSeconds())));
+    /** The same without what could be added after the founding. */
+    static byte[] encodeAsFounded(NetworkTerms terms) {
+        return encode(terms, terms.stored().asFounded());
+    }
+
+    /** The terms of an imported network as its earlier protocol had them. */
+    static byte[] encodeAsBefore(NetworkTerms terms) {
+        return CanonicalEncoder.encode(terms.stored().followedBy(EARLIER.get(0)));
+    }
+
+    private static byte[] encode(NetworkTerms terms, StoredTerms stored) {
+        Hash base = terms.base();
+        if (terms.awaitsBase()) {
+            return CanonicalEncoder.encode(stored.followedBy(WAITING, base == null ? Value.Absent.INSTANCE : base));
         }
-        return parameters;
+        return CanonicalEncoder.encode(
+                base != null
+                        ? stored.followedBy(ON_BASE, base)
+                        : stored.followedBy(
+                                CREATED,
+                                Struct.of(
+                                        CREATION,
+                                        terms.network().id(),
+                                        terms.founder(),
+                                        new Value.Int(terms.grantMicros()))));
     }
 
     /** Whether a file still holds these terms. Unlike {@link #read} it compiles nothing. */
     static boolean holds(Path file, NetworkTerms terms) {
         byte[] expected = encode(terms);
-        // Every change rewrites a file of the first shape in a later one.
-        return FileJournal.read(file).stream()
-                .anyMatch(stored -> Arrays.equals(stored, expected)
-                        || (new CanonicalDecoder().decode(stored) instanceof Decoded.Accepted accepted
-                                && accepted.value() instanceof Struct read
-                                && read.shape().equals(FIRST_SHAPE)));
-    }
-
-    private static ValueList pairs(SortedMap<String, Value> parameters) {
-        List<Value> pairs = new ArrayList<>();
-        parameters.forEach((name, value) -> pairs.add(Struct.of(PAIR, new Text(name), value)));
-        return ValueList.of(pairs);
-    }
-
-    private static ValueList amounts(SortedMap<PeerId, Long> micros) {
-        List<Value> pairs = new ArrayList<>();
-        micros.forEach((peer, amount) -> pairs.add(Struct.of(PAIR, peer, new Value.Int(amount))));
-        return ValueList.of(pairs);
+        return FileJournal.read(file).stream().anyMatch(stored -> Arrays.equals(stored, expected));
     }
 
     /** @throws NodeRefusedException if the file holds no terms of this version */
@@ -156,9 +114,8 @@ final class TermsFile {
     static NetworkTerms decode(byte[] bytes) {
         if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct terms
-                && terms.shape().name().equals(SHAPE.name())) {
-            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE, BASE_SHAPE)
-                    .contains(terms.shape())) {
+                && terms.shape().name().equals(NAME)) {
+            if (!List.of(CREATED, ON_BASE, WAITING).contains(terms.shape()) && !EARLIER.contains(terms.shape())) {
                 throw new IllegalArgumentException(
                         "holds terms of a newer program; upgrade omerta to use this network");
             }
@@ -175,56 +132,31 @@ final class TermsFile {
     }
 
     private static NetworkTerms terms(Struct terms) {
-        SortedMap<PeerId, Long> grants = amounts(terms.get(1));
-        NetworkTerms.FirstBeacon start = terms.get(2) instanceof Struct first
-                ? new NetworkTerms.FirstBeacon(Beacon.of((Struct) first.get(0)), (ByteString) first.get(1))
-                : null;
-        NetworkTerms.Metered metered;
-        if (terms.shape().equals(FIRST_SHAPE)) {
-            // Of all that members of such a network know, only this is the same for everybody.
-            metered = new NetworkTerms.Metered(new TreeMap<>(), grants);
-        } else {
-            CarriedBalances carried = !terms.shape().equals(SHAPE)
-                    ? new CarriedBalances(((Value.Int) terms.get(4)).value(), amounts(terms.get(5)))
-                    : CarriedBalances.NONE;
-            metered = terms.get(3) instanceof Struct of2 ? metered(of2, carried) : null;
+        StoredTerms stored = StoredTerms.in(terms);
+        Value last = terms.values().get(terms.values().size() - 1);
+        if (!terms.shape().equals(CREATED)) {
+            return NetworkTerms.imported(stored, last instanceof Hash base ? base : null);
         }
-        if (!terms.shape().equals(V3_SHAPE)) {
-            NetworkTerms ofV2 = NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);
-            return terms.shape().equals(BASE_SHAPE) ? ofV2.expecting((Hash) terms.get(6)) : ofV2;
-        }
-        Struct v3 = (Struct) terms.get(6);
-        return new NetworkTerms(parameters(terms.get(0)), List.of(), grants, start, metered)
-                .withV3(new NetworkTerms.V3((Hash) v3.get(0), (PeerId) v3.get(1), ((Value.Int) v3.get(2)).value()));
+        Struct creation = (Struct) last;
+        return NetworkTerms.of(
+                stored, (Hash) creation.get(0), (PeerId) creation.get(1), ((Value.Int) creation.get(2)).value());
     }
 
-    private static NetworkTerms.Metered metered(Struct stored, CarriedBalances carried) {
-        SortedMap<String, Value> parameters = parameters(stored.get(0));
-        Struct grace = (Struct) parameters.remove(GRACE_KEY);
-        return new NetworkTerms.Metered(
-                parameters,
-                amounts(stored.get(1)),
-                carried,
-                grace == null
-                        ? GracePeriod.NONE
-                        : new GracePeriod(
-                                Math.toIntExact(((Value.Int) grace.get(0)).value()),
-                                ((Value.Int) grace.get(1)).value()));
-    }
-
-    private static SortedMap<String, Value> parameters(Value pairs) {
-        TreeMap<String, Value> parameters = new TreeMap<>();
-        for (Value pair : ((ValueList) pairs).elements()) {
-            parameters.put(((Text) ((Struct) pair).get(0)).text(), ((Struct) pair).get(1));
+    /**
+     * What the members of an invite's network agree on.
+     *
+     * @throws NodeRefusedException if this program cannot read that
+     */
+    public static NetworkTerms of(Invite invite) {
+        Invite.Agreed agreed = invite.network();
+        if (agreed == null) {
+            throw new NodeRefusedException(
+                    "the invite has no terms, since release 0.1 has made it; ask its maker to upgrade omerta, and for a new one");
         }
-        return parameters;
-    }
-
-    private static SortedMap<PeerId, Long> amounts(Value pairs) {
-        TreeMap<PeerId, Long> amounts = new TreeMap<>();
-        for (Value pair : ((ValueList) pairs).elements()) {
-            amounts.put((PeerId) ((Struct) pair).get(0), ((Value.Int) ((Struct) pair).get(1)).value());
+        try {
+            return decode(agreed.terms().toByteArray());
+        } catch (IllegalArgumentException e) {
+            throw new NodeRefusedException("the invite " + e.getMessage(), e);
         }
-        return amounts;
     }
 }

@@ -1,6 +1,5 @@
 package io.omerta.node.service;
 
-import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
@@ -18,69 +17,48 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node tells others about the terms with which it runs.
  *
- * @param founding hash of the terms without what can be added later
- * @param carriedFromSeconds identifies the list of protocol v1 balances
- * @param isSteward whether the node holds a reserve
- * @param base null unless the node has left protocol v2 for v3. It is part of {@code founding}, so programs without v3 see a difference.
+ * @param founding hash of the terms without the grace period
+ * @param base null unless the network is imported; {@link NetworkTerms#NO_BASE} while the node lacks it
  */
-record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, boolean isSteward, @Nullable Hash base) {
+record TermsSummary(Hash founding, long graceDays, @Nullable Hash base) {
     private static final HashDomain DOMAIN = HashDomain.of("omerta.terms");
+
+    /** Release 0.5 requires three fields that are always zero. */
     private static final StructShape SHAPE =
             StructShape.of("TERMS_SUMMARY", "founding", "carried_from", "grace", "grace_from", "steward", "base");
 
     static TermsSummary of(NetworkTerms terms) {
-        NetworkTerms.Metered metered = terms.metered();
-        NetworkTerms founded = new NetworkTerms(
-                terms.parameters(),
-                terms.transactions(),
-                terms.grantsMicros(),
-                terms.start(),
-                metered == null ? null : new NetworkTerms.Metered(metered.parameters(), metered.accountsMicros()),
-                terms.v3(),
-                terms.base());
         return new TermsSummary(
-                new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encode(founded))),
-                metered == null ? 0 : metered.carried().fromSeconds(),
-                terms.grace(),
-                false,
-                terms.base());
+                new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encodeAsFounded(terms))),
+                terms.grace().days(),
+                terms.isImported() ? terms.network().id() : null);
     }
 
-    TermsSummary asSteward(boolean hasReserve) {
-        return new TermsSummary(founding, carriedFromSeconds, grace, hasReserve, base);
+    /** Whether the node is of an imported network, and has its base. */
+    boolean hasBase() {
+        return base != null && !base.equals(NetworkTerms.NO_BASE);
     }
 
     byte[] encode() {
+        Value zero = new Value.Int(0);
         return CanonicalEncoder.encode(Struct.of(
                 SHAPE,
                 founding,
-                new Value.Int(carriedFromSeconds),
-                new Value.Int(grace.days()),
-                new Value.Int(grace.fromSeconds()),
-                new Value.Bool(isSteward),
+                zero,
+                new Value.Int(graceDays),
+                zero,
+                Value.Bool.FALSE,
                 base == null ? Value.Absent.INSTANCE : base));
     }
 
-    /** Empty for any other answer, which is what older programs give. Later ones may add fields. */
+    /** Empty for any other answer. Later releases may add fields. */
     static Optional<TermsSummary> decode(byte[] bytes) {
-        try {
-            if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
-                    && accepted.value() instanceof Struct read
-                    && read.get("founding") instanceof Hash founding
-                    && read.get("carried_from") instanceof Value.Int carried
-                    && read.get("grace") instanceof Value.Int days
-                    && read.get("grace_from") instanceof Value.Int from
-                    && read.get("steward") instanceof Value.Bool steward) {
-                return Optional.of(new TermsSummary(
-                        founding,
-                        carried.value(),
-                        new GracePeriod(Math.toIntExact(days.value()), from.value()),
-                        steward.value(),
-                        read.get("base") instanceof Hash base ? base : null));
-            }
-            return Optional.empty();
-        } catch (IllegalArgumentException | ArithmeticException outOfRange) {
-            return Optional.empty();
-        }
+        return new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
+                        && accepted.value() instanceof Struct read
+                        && read.get("founding") instanceof Hash founding
+                        && read.get("grace") instanceof Value.Int days
+                ? Optional.of(
+                        new TermsSummary(founding, days.value(), read.get("base") instanceof Hash base ? base : null))
+                : Optional.empty();
     }
 }

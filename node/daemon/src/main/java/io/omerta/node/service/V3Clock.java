@@ -14,7 +14,7 @@ final class V3Clock {
         if (node.guardsClock() || !node.connected().isEmpty()) {
             return Optional.empty();
         }
-        long paidMillis = node.v3().ledger().read(own -> lastPaidMillis(own.node(), node));
+        long paidMillis = node.ledger().read(own -> lastPaidMillis(own.node(), node));
         long signedMillis = paidMillis > 0
                 ? paidMillis
                 : node.look(peer -> peer.chain().head().timeMillis());

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** The owner's requests that protocol v3 answers in its own way. */
+/** The owner's requests that the ledger answers. */
 final class V3Commands {
     private static final Map<Class<? extends Request>, BiFunction<RunningNode, Request, JsonNode>> ANSWERS =
             Map.ofEntries(
@@ -17,12 +17,10 @@ final class V3Commands {
                             .payment(request.session())),
                     on(LedgerRequests.Payments.class, (node, request) -> new V3Wallet(node).payments(request.from())),
                     on(LedgerRequests.Earned.class, (node, request) -> Earnings.of(node)),
-                    on(LedgerRequests.Wallet.class, (node, request) -> new V3Wallet(node).answer(request)),
+                    on(LedgerRequests.Wallet.class, (node, request) -> new V3Wallet(node).answer()),
                     on(LedgerRequests.Witnesses.class, (node, request) -> new V3Witnesses(node).answer(request)),
                     on(LedgerRequests.Supply.class, (node, request) -> new V3Supply(node).supply(request)),
                     on(LedgerRequests.Audit.class, (node, request) -> new V3Supply(node).audit(request)),
-                    on(LedgerRequests.Grace.class, (node, request) -> new V3Supply(node).grace(request)),
-                    on(LedgerRequests.Carry.class, (node, request) -> new V3Supply(node).carry()),
                     on(LedgerRequests.Restore.class, (node, request) -> new V3Restore(node).answer(request)),
                     on(LedgerRequests.Migrate.class, V3Migration::answer));
 

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens what a node of protocol v3 keeps besides its journal, repairs it, and makes the two agree. */
+/** Opens what a node keeps besides its journal, repairs it, and makes the two agree. */
 final class V3Folder {
     private final RunningNode.Start start;
     private final NodeFolder folder;
@@ -41,6 +41,9 @@ final class V3Folder {
 
     /** Each step can be repeated after a crash, since the folder counts as a copy until the last. */
     void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
+        if (self.terms().awaitsBase()) {
+            throw new NodeRefusedException(folder.root() + ": this folder is not imported");
+        }
         NodeHistory history = new NodeHistory(folder, self);
         DiskStore own = openOrRebuild(history);
         opened.accept(own);
@@ -105,11 +108,11 @@ final class V3Folder {
         return history.open();
     }
 
-    /** Without its marks a folder cannot show that it is whole. Only one from protocol v2 may never have had an origin. */
+    /** Without its marks a folder cannot show that it is whole. Only an imported one may never have had an origin. */
     static Optional<Path> lostMark(NodeFolder folder) {
         if (!folder.origin().exists()) {
             return Optional.of(folder.root().resolve(FolderOrigin.FILE))
-                    .filter(any -> folder.networkTerms().base() == null);
+                    .filter(any -> !folder.networkTerms().isImported());
         }
         return Optional.of(DiskStore.markIn(folder.root()))
                 .filter(mark -> folder.origin().hadHistory() && !Files.exists(mark));
@@ -128,17 +131,19 @@ final class V3Folder {
         return Optional.ofNullable(repair).filter(text -> folders.keepsDamaged());
     }
 
-    /** Only for the peer's thread, once that runs. */
-    DiskStore store() {
-        return requireNonNull(store);
+    /** Only for the peer's thread. */
+    void dropCache() {
+        if (store != null) {
+            store.dropCache();
+        }
     }
 
-    /** The ports of the acting peer. */
-    LivePeer.Ports ports(LedgerServices.Launch launch) {
-        return launch.ports()
-                .with(
-                        new JointJournal(
-                                store(), (ShrinkingJournal) launch.ports().journal()),
-                        store());
+    /** Puts the store under a peer that has taken no input yet. */
+    LivePeer.Ports ports(LivePeer.Ports ofJournal) throws IOException {
+        DiskStore own = requireNonNull(store);
+        if (ofJournal.recorder() != null) {
+            RecordedLedger.keep(folder.recording(), own);
+        }
+        return ofJournal.with(new JointJournal(own, (ShrinkingJournal) ofJournal.journal()), own);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
-/** The metrics of a ledger of protocol v3, from one reading for each scrape. NodeHttp names those that tell of the balance. */
+/** The metrics of the ledger, from one reading for each scrape. NodeHttp names those that tell of the balance. */
 final class V3Metrics implements MultiCollector {
     private static final long PATIENCE_SECONDS = 3;
 

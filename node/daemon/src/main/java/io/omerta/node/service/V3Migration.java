@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.v3.LedgerCommand;
@@ -38,10 +39,18 @@ final class V3Migration {
     /** Of the ledger when {@link #unpublished} were last looked at. */
     private Optional<Hash> digest = Optional.empty();
 
-    V3Migration(RunningNode node, Hash id) {
+    /** Empty unless the node has a base. */
+    static Optional<V3Migration> begin(RunningNode node) {
+        NetworkTerms terms = node.peer().terms();
+        Optional<V3Migration> migration = terms.network().baseId().map(base -> new V3Migration(node, base));
+        migration.ifPresent(V3Migration::publish);
+        return migration;
+    }
+
+    private V3Migration(RunningNode node, Hash id) {
         MigrationFiles files = new MigrationFiles(node.folder());
         this.node = node;
-        this.ledger = node.v3().ledger();
+        this.ledger = node.ledger();
         this.base = files.requireBase(id);
         this.carried = files.carried();
         this.unpublished = new LinkedHashSet<>(carried.deals());
@@ -93,8 +102,7 @@ final class V3Migration {
     // ---- The owner's command
 
     static ObjectNode answer(RunningNode node, LedgerRequests.Migrate request) {
-        return node.v3()
-                .migration()
+        return node.migration()
                 .orElseThrow(() -> new NodeRefusedException(
                         "this network was created with protocol v3, so there is nothing to move or to settle"))
                 .settle(request.settle());

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Pays under protocol v3. All requests with one {@code id} pay once, so a caller that has lost the answer can ask again. */
+/** Pays. All requests with one {@code id} pay once, so a caller that has lost the answer can ask again. */
 final class V3Payments {
     private static final HashDomain REQUEST = HashDomain.of("omerta.pay.request");
     private static final String SESSION = "[0-9a-f]{64}";
@@ -32,17 +32,15 @@ final class V3Payments {
 
     V3Payments(RunningNode node) {
         this.node = node;
-        this.ledger = node.v3().ledger();
+        this.ledger = node.ledger();
     }
 
     ObjectNode pay(LedgerRequests.Pay request) {
-        if (request.fromReserve() || request.coversSplit()) {
-            throw new NodeRefusedException(
-                    NOT_PAID
-                            + "protocol v3 has no reserve; leave out --from-reserve and --covers-split to pay from this node's own money");
-        }
         PeerId payee = new PeerLookup(node).find(request.peer());
-        long micros = NodeMoney.amountToPay(request.amount());
+        long micros = micros(request.amount());
+        if (micros == 0) {
+            throw new NodeRefusedException("nothing can be paid with 0 credits");
+        }
         String id = Objects.requireNonNullElse(request.id(), UUID.randomUUID().toString());
         Hash session = new Sha256Hasher().hash(REQUEST, ByteString.of(id.getBytes(StandardCharsets.UTF_8)));
         boolean isRepeated = ledger.read(own -> own.readings().isSigned(session));
@@ -162,5 +160,14 @@ final class V3Payments {
                 .objectNode()
                 .put("session", session.toHex())
                 .put("state", state);
+    }
+
+    /** @throws NodeRefusedException if the text is no amount of credits */
+    static long micros(String credits) {
+        try {
+            return Amount.micros(credits);
+        } catch (IllegalArgumentException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.LedgerRequests;
-import io.omerta.node.wallet.RestoreText;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.exchange.Download;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -16,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the owner of a v3 node is told while it gets its history, after a join, a restore or a repair. Payments never wait for that. */
+/** What the owner of a node is told while it gets its history, after a join, a restore or a repair. Payments never wait for that. */
 final class V3Restore {
     /** Fewer statements come within a second, whenever a link comes up. */
     private static final int DOWNLOAD_STATEMENTS_MIN = 500;
@@ -33,7 +32,7 @@ final class V3Restore {
     /** For {@code status}. */
     List<String> warnings() {
         return Stream.of(
-                        node.v3().folder().repair(),
+                        node.history().repair(),
                         download()
                                 .map(text -> "this node is fetching the history, and balances are incomplete: " + text),
                         waiting())
@@ -91,7 +90,7 @@ final class V3Restore {
 
     private String unheard(LedgerNode ledger) {
         List<PeerId> peers = ledger.office().unheardPeers();
-        return peers.isEmpty() ? "its members, if it has any" : RestoreText.list(peers, node.names()::text);
+        return peers.isEmpty() ? "its members, if it has any" : new NodeMembers(node).names(peers);
     }
 
     /** The admin command: says what the node waits for, after the owner's confirmation if the request has one. */
@@ -102,9 +101,9 @@ final class V3Restore {
                     read(ledger -> ledger.office().dutiesWait() ? Optional.of(unheard(ledger)) : Optional.empty());
             answer.put("confirmed", unheard.isPresent());
             if (unheard.isPresent()) {
-                node.v3().ledger().order(new LedgerCommand.ConfirmRestore());
+                node.ledger().order(new LedgerCommand.ConfirmRestore());
                 // A founder that has heard nobody still lacks its first list.
-                new V3Admissions(node).found();
+                node.admissions().found();
                 answer.put("not_heard_from", unheard.get());
             } else {
                 answer.put("note", "this node waits for no peer's answer, so there is nothing to confirm");
@@ -115,6 +114,6 @@ final class V3Restore {
     }
 
     private <T> T read(Function<LedgerNode, T> question) {
-        return node.v3().ledger().read(ledger -> question.apply(ledger.node()));
+        return node.ledger().read(ledger -> question.apply(ledger.node()));
     }
 }

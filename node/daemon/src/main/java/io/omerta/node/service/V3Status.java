@@ -8,7 +8,7 @@ import io.omerta.node.wallet.StatusLine;
 import io.omerta.protocol.members.Membership;
 import java.util.List;
 
-/** The ledger of protocol v3 in {@code status}. */
+/** The ledger in {@code status}. */
 final class V3Status {
     private final RunningNode node;
 
@@ -16,17 +16,16 @@ final class V3Status {
         this.node = node;
     }
 
-    /** None for another ledger, or while the node is out of the network: nobody sends it what the member list names. */
+    /** None while the node is out of the network: nobody sends it what the member list names. */
     static List<StatusLine> lines(RunningNode node) {
-        return node.peer().terms().v3() == null || node.access().get().isOut()
+        return node.access().get().isOut()
                 ? List.of()
                 : new V3Status(node).text().lines();
     }
 
     LedgerText text() {
-        LedgerReport report = node.v3()
-                .ledger()
-                .read(ledger -> LedgerReport.of(ledger, node.peer().nowMillis()));
+        LedgerReport report =
+                node.ledger().read(ledger -> LedgerReport.of(ledger, node.peer().nowMillis()));
         return new LedgerText(report, node.peerId(), node.names()::text);
     }
 

@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** {@code supply} and the switches of {@code money} under protocol v3, where admissions create all money and there is no reserve. */
+/** The answers of {@code supply}: the grants, from which all money comes. */
 final class V3Supply {
-    private static final String NO_RESERVE =
-            "protocol v3 has no reserve and no portions, since \"omerta node admit\" creates each grant at once";
 
     private final RunningNode node;
     private final NodeMembers members;
@@ -26,31 +24,22 @@ final class V3Supply {
     V3Supply(RunningNode node) {
         this.node = node;
         this.members = new NodeMembers(node);
-        this.ledger = node.v3().ledger();
+        this.ledger = node.ledger();
     }
 
     ObjectNode supply(LedgerRequests.Supply request) {
-        String reserve = request.reserve();
         String grant = request.grant();
-        boolean setsReserve = reserve != null && (reserve.equalsIgnoreCase("all") || micros("reserve", reserve) > 0);
-        if (setsReserve || request.target() != null || request.portion() != null) {
-            throw new NodeRefusedException("nothing was changed: " + NO_RESERVE
-                    + "; leave out --reserve, --target and --portion. The steward raises the grant with --grant");
-        }
         if (grant != null) {
-            raise(micros("grant", grant));
+            raise(micros(grant));
         }
-        ObjectNode answer = grants();
-        return reserve != null || request.received() != null || request.confirm()
-                ? answer.put("note", "--reserve, --received and --confirm are not needed: " + NO_RESERVE)
-                : answer;
+        return grants();
     }
 
-    private static long micros(String option, String credits) {
+    private static long micros(String credits) {
         try {
             return Amount.micros(credits);
         } catch (IllegalArgumentException e) {
-            throw new NodeRefusedException("--" + option + ": " + e.getMessage(), e);
+            throw new NodeRefusedException("--grant: " + e.getMessage(), e);
         }
     }
 
@@ -84,11 +73,9 @@ final class V3Supply {
         Map<PeerId, Long> received = receivedMicros();
         ObjectNode answer = JsonNodeFactory.instance
                 .objectNode()
-                .put("reserve_credits", "0")
                 .put("grant_credits", Amount.text(list.grantMicros()))
                 .put("owed_credits", sum(list.listed().stream().map(peer -> owedMicros(list, received, peer))))
-                .put("granted_credits", sum(received.values().stream()))
-                .put("today", "each admission creates its member's grant at once");
+                .put("granted_credits", sum(received.values().stream()));
         ArrayNode rows = answer.putArray("members");
         receivers(list, received).forEach(peer -> rows.addObject()
                 .put("peer", node.names().text(peer))
@@ -130,15 +117,9 @@ final class V3Supply {
                 .objectNode()
                 .put("steward", node.names().text(steward))
                 .put("verdict", unknown.isEmpty() ? "held" : "inconclusive")
-                .put("blocks_verified", 0)
-                .put("reserve_credits", "0")
-                .put("withdrawn_credits", "0")
                 .put("confirmed_balance_credits", Amount.text(ledger.read(own -> own.counted()
                         .freeMicros(steward))))
-                .put("portions_against_the_rules", 0)
-                .put("note", NO_RESERVE + ". The table has the grants of all stewards");
-        answer.putArray("violations");
-        answer.putArray("findings");
+                .put("note", "the table has the grants of all stewards");
         ArrayNode doubts = answer.putArray("doubts");
         if (!unknown.isEmpty()) {
             doubts.add("these have a grant, and the member list names them neither as members nor as former ones: "
@@ -148,29 +129,7 @@ final class V3Supply {
         receivers(list, received).forEach(peer -> rows.addObject()
                 .put("peer", node.names().text(peer))
                 .put("admitted", list.isListed(peer))
-                .put("portions", 0)
-                .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L)))
-                .put("transferred_credits", "0")
-                .put("gift_credits", "0"));
+                .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L))));
         return answer;
-    }
-
-    ObjectNode grace(LedgerRequests.Grace request) {
-        String period = node.peer().terms().grace().text();
-        if (request.days() != node.peer().terms().grace().days()) {
-            throw new NodeRefusedException("this network already has a grace period (" + period
-                    + "), and payments rely on it; another period needs a new network");
-        }
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("grace_period", period)
-                .put("note", "nothing was changed, since this network has that period already");
-    }
-
-    ObjectNode carry() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("escrows_micros", 0)
-                .put("note", "nothing is carried over: a network of protocol v3 keeps no money of protocol v1 apart");
     }
 }

@@ -3,22 +3,25 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.wallet.AccountJson;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.v3.AccountSummary;
 import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** The answer of {@code wallet} under protocol v3. */
+/** The answers of {@code wallet} and {@code trust}. */
 final class V3Wallet {
     private static final int LISTED_MAX = 50;
 
@@ -34,10 +37,10 @@ final class V3Wallet {
         this.node = node;
     }
 
-    ObjectNode answer(LedgerRequests.Wallet request) {
-        Map<Hash, Long> signed = new NodeMoney(node).signed();
+    ObjectNode answer() {
+        Map<Hash, Long> signed = signed();
         List<PeerId> listed = new NodeMembers(node).membership().listed();
-        Reading reading = node.v3().ledger().readSynced(ledger -> {
+        Reading reading = node.ledger().readSynced(ledger -> {
             Wallet wallet = ledger.wallet();
             AccountSummary own = ledger.readings().account(LISTED_MAX, signed);
             return new Reading(
@@ -52,11 +55,6 @@ final class V3Wallet {
         Earnings.putPaidRentals(answer, reading.earnings());
         Earnings.addFreeHours(answer, node);
         answer.put("risked_on_strangers_at_most", Amount.text(reading.allowanceMicros()));
-        if (request.spendDisputed()) {
-            answer.put(
-                    "note",
-                    "--spend-disputed has no meaning in protocol v3, where all income that counts can be spent");
-        }
         account.addPayments(answer);
         Earnings.addRentals(answer, node);
         ArrayNode rows = answer.putArray("trust");
@@ -80,7 +78,7 @@ final class V3Wallet {
         }
         Hash first = from.isEmpty() ? null : Hash.ofHex(from);
         List<Transfer> found =
-                node.v3().ledger().readSynced(ledger -> ledger.readings().transfers(first, LISTED_MAX + 1));
+                node.ledger().readSynced(ledger -> ledger.readings().transfers(first, LISTED_MAX + 1));
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         AccountJson.addPayments(answer, found.stream().limit(LISTED_MAX).toList(), node.peerId(), node.names()::text);
         return found.size() > LISTED_MAX
@@ -129,5 +127,35 @@ final class V3Wallet {
                         earned.lostMicros()),
                 memberMicros > 0,
                 isByOwner);
+    }
+
+    /** What this node has signed in the sessions that it remembers, by lock. */
+    private Map<Hash, Long> signed() {
+        TreeMap<Hash, Long> signed = new TreeMap<>();
+        node.peer().book().machines().forEach((key, machine) -> {
+            if (key.transaction().equals(ShippedTransactions.METERING.id())
+                    && machine.variable("lock_hash") instanceof Hash lock
+                    && machine.variable("total") instanceof Value.Int total) {
+                signed.put(lock, total.value());
+            }
+        });
+        return signed;
+    }
+
+    /** Sets a peer's trust limit. */
+    ObjectNode trust(PeerId peer, String credits) {
+        long micros = V3Payments.micros(credits);
+        if (node.ledger().read(own -> own.belief().isExcluded(peer))) {
+            throw new NodeRefusedException(
+                    node.names().text(peer) + " has provably equivocated, and cannot be trusted");
+        }
+        long lost = node.ledger().read(own -> own.belief().lostMicros(peer, own.nowSeconds()));
+        node.command(new PeerCommand.Trust(peer, micros).toInput());
+        long now = node.ledger().read(own -> own.belief().believedMicros(peer, own.nowSeconds()));
+        ObjectNode answer = JsonNodeFactory.instance
+                .objectNode()
+                .put("peer", node.names().text(peer))
+                .put("trusted_for_credits", Amount.text(now));
+        return lost > 0 ? answer.put("loss_cleared_credits", Amount.text(lost)) : answer;
     }
 }

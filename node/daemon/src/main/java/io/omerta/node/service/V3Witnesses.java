@@ -16,7 +16,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shows the witnesses of protocol v3, and lets the steward change them. The ledger seals what they have decided before it does. */
+/** Shows the witnesses, and lets the steward change them. The ledger seals what they have decided before it does. */
 final class V3Witnesses {
     private static final String UNCHANGED = "the witnesses are unchanged";
 
@@ -27,7 +27,7 @@ final class V3Witnesses {
     V3Witnesses(RunningNode node) {
         this.node = node;
         this.members = new NodeMembers(node);
-        this.ledger = node.v3().ledger();
+        this.ledger = node.ledger();
     }
 
     ObjectNode answer(LedgerRequests.Witnesses request) {

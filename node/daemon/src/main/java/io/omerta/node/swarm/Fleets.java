@@ -27,11 +27,6 @@ public interface Fleets {
         return order -> new Supply(of(order).places(), "no reachable peer offers suitable VMs");
     }
 
-    /** Why no job may rent, use or release a VM yet, or an empty text. */
-    default String obstacle() {
-        return "";
-    }
-
     /** The name of the provider with a short id, or an empty text. */
     default String nameOf(String provider) {
         return "";

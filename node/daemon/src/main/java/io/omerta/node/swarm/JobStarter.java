@@ -25,9 +25,8 @@ final class JobStarter {
     static boolean round(List<KeptJob> jobs, KeptJob.Shared shared) {
         // The stages come first, or a rental that is reserved meanwhile would be in neither them nor the offers.
         List<Entry> entries = new ArrayList<>(jobs.stream().map(KeptJob::entry).toList());
-        String obstacle = shared.fleets().obstacle();
-        if (!obstacle.isEmpty() || entries.stream().allMatch(entry -> entry.stage() == JobQueue.Stage.RUNNING)) {
-            jobs.forEach(job -> job.waitFor(obstacle));
+        if (entries.stream().allMatch(entry -> entry.stage() == JobQueue.Stage.RUNNING)) {
+            jobs.forEach(job -> job.waitFor(""));
             return false;
         }
         Fleets.Survey survey = shared.fleets().survey();

@@ -132,7 +132,7 @@ public final class Jobs implements AutoCloseable {
 
     /** VMs of an earlier life cost money, so their jobs do not wait for their turn. */
     private void recover() {
-        if (!isRecovered && shared.fleets().obstacle().isEmpty()) {
+        if (!isRecovered) {
             isRecovered = true;
             jobs.forEach(job -> attempt("the job " + job.id() + " does not go on", job::recover));
         }
@@ -168,7 +168,7 @@ public final class Jobs implements AutoCloseable {
 
     /** Not while it is being retried, or before its last VMs are released. */
     private synchronized void expire(KeptJob job, long oldMillis) throws IOException {
-        if (job.hasRestedSince(oldMillis) && shared.fleets().obstacle().isEmpty()) {
+        if (job.hasRestedSince(oldMillis)) {
             forget(job);
         }
     }
@@ -214,18 +214,10 @@ public final class Jobs implements AutoCloseable {
 
     /** Starts a pool without VMs. */
     public synchronized Pool beginPool(JobOrder order) throws IOException {
-        requireReady();
         KeptJob job = store(order, null, true);
         Pool pool = new Pool(job.load());
         jobs.add(job);
         return pool;
-    }
-
-    private void requireReady() throws IOException {
-        String obstacle = shared.fleets().obstacle();
-        if (!obstacle.isEmpty()) {
-            throw new IOException(obstacle);
-        }
     }
 
     private KeptJob store(JobOrder submitted, @Nullable Path inputs, boolean isPool) throws IOException {
@@ -325,7 +317,6 @@ public final class Jobs implements AutoCloseable {
 
     /** Drops a job that is over, with its results. */
     public synchronized void forget(KeptJob job) throws IOException {
-        requireReady(); // without its folder, nobody would release its VMs
         if (jobs.remove(job)) {
             job.delete();
         }

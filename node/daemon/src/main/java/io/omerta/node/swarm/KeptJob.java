@@ -226,9 +226,7 @@ public final class KeptJob {
         }
         DurableFile.write(folder.resolve(Job.ENDED_FILE), "");
         read(order());
-        if (shared.fleets().obstacle().isEmpty()) {
-            recover();
-        }
+        recover();
     }
 
     /** Counts its retries since the node started. */

@@ -11,7 +11,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.Function;
 
-/** The owner's account of protocol v3 in the keys of {@code omerta node wallet}. */
+/** The owner's account in the keys of {@code omerta node wallet}. */
 public record AccountJson(AccountSummary account, PeerId owner, Function<PeerId, String> names) {
     public void addSums(ObjectNode answer) {
         credits(answer, "free", account.freeMicros());
@@ -30,7 +30,6 @@ public record AccountJson(AccountSummary account, PeerId owner, Function<PeerId,
         }
         credits(answer, "earned", account.income().rentalMicros());
         credits(answer, "spent", account.spending().rentalMicros());
-        // The keys that mean the same under protocol v2, where "earned" and "spent" include gifts.
         credits(answer, "lending", account.income().rentalMicros());
         answer.put("hours_lent", hours(account.income().rentalSeconds()));
         credits(answer, "renting", account.spending().rentalMicros());

@@ -4,7 +4,7 @@ import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 
-/** A payment or rental of protocol v3 in words. */
+/** A payment or rental in words. */
 public final class TransferText {
     private TransferText() {}
 

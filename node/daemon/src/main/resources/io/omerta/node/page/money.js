@@ -11,7 +11,7 @@ import {credits, decimal, duration, time} from './words.js';
 const ROWS_MAX = 10;
 
 /** @param {Wallet} wallet */
-export const spendable = wallet => wallet.spendable_credits ?? wallet.free_credits;
+export const spendable = wallet => wallet.spendable_credits;
 
 /** @param {string} amount */
 export const figure = amount => element('p.big', {title: amount}, credits(amount), element('small', {}, ' credits'));
@@ -66,7 +66,7 @@ actions.pay = async () => {
   const now = await call('overview');
   byId('payee').replaceChildren(element('option', {value: ''}, 'Choose…'), ...others(now).filter(member => !member.expelled).map(member =>
     element('option', {value: member.short_id}, `${member.name} ${member.short_id}${member.listed ? '' : ' (not admitted)'}`.trim())));
-  show('spendable', now.wallet && `up to ${credits(spendable(now.wallet))}`);
+  show('spendable', `up to ${credits(spendable(now.wallet))}`);
   paymentId = crypto.randomUUID();
   ask(pay);
 };
@@ -95,9 +95,8 @@ onOrder(pay, () => {
 
 /** @type {View} */
 export const money = {
-  draw({status, wallet, owner: {earnings}}) {
-    byId('pay-button').hidden = !wallet;
-    show('sums', !wallet ? element('p.quiet', {}, 'This network has no money.') : [
+  draw({wallet, owner: {earnings}}) {
+    show('sums', [
       sum('You can spend', spendable(wallet), wallet.locked_credits !== '0' ? `${credits(wallet.locked_credits)} more are set aside for rentals`
         : wallet.incoming_credits !== '0' ? `${credits(wallet.incoming_credits)} more are on their way` : 'On rentals and payments'),
       sum('Earned by lending', earnings.lending_credits, `${duration(earnings.seconds_lent)} lent`),
@@ -106,7 +105,7 @@ export const money = {
     ]);
     show('hours', chart(earnings.days));
     show('histories', history('Recent rentals', earnings.rentals.map(rental)),
-      wallet && history('Recent payments', wallet.payments.filter(each => each.for === 'given').map(payment),
-        status.protocol === 'v3' && wallet.payments.length > 0 && element('div.row', {}, button('', 'payments', 'All payments'))));
+      history('Recent payments', wallet.payments.filter(each => each.for === 'given').map(payment),
+        wallet.payments.length > 0 && element('div.row', {}, button('', 'payments', 'All payments'))));
   },
 };

@@ -99,7 +99,7 @@ function drawUse(now) {
 function drawEarnings(now) {
   const {earnings} = now.owner;
   show('earned',
-    element('h2', {}, earnings.has_money ? 'Earned by lending' : 'Time lent'),
+    element('h2', {}, 'Earned by lending'),
     element('div.stack.tight', {}, now.wallet
       ? [figure(earnings.lending_credits),
         now.wallet.incoming_credits !== '0' && element('p', {}, `${credits(now.wallet.incoming_credits)} more are on their way.`),

@@ -12,7 +12,6 @@ const form = formOf('setup');
 const invite = field(form, 'invite');
 const lends = field(form, 'lends');
 const joins = () => new FormData(form).get('way') === 'join';
-let hasMoney = true;
 let wantsToLend = true;
 let isFilled = false;
 /** An answer of `state` is out of date if an action has ended meanwhile. */
@@ -46,7 +45,7 @@ function enter(state) {
 
 function arrange() {
   byId('invite-field').hidden = !joins();
-  byId('price-field').hidden = !lends.checked || (joins() && !hasMoney);
+  byId('price-field').hidden = !lends.checked;
   show('go', (joins() ? 'Join' : 'Create the network') + (lends.checked ? ' and lend' : ''));
 }
 
@@ -68,10 +67,9 @@ async function readInvite() {
   show('invited');
   clearProblems(form);
   try {
-    /** @type {{inviter: string, grant: string, has_money: boolean} | null} */
+    /** @type {{inviter: string, grant: string} | null} */
     const read = pasted.trim() ? await call('read_invite', {invite: pasted}) : null;
     if (read && pasted === invite.value) {
-      hasMoney = read.has_money;
       show('invited',
         element('p.dot.good', {}, 'A valid invite', read.inviter ? [' from ', shortId(read.inviter)] : [], '.',
           read.grant !== '0' && ` You get ${read.grant} credits when you are admitted.`),

@@ -3,11 +3,11 @@
 /**
  * @typedef {{short_id: string, name: string, listed: boolean, connected: boolean, expelled: boolean}} Member
  * @typedef {{short_id: string, steward: string, listed: boolean, offer: string, troubles: string[], warnings: string[],
- *   connection: string[], peers_connected: number, version: string, port: number, network: string, protocol?: string, pricing?: string}} Status
+ *   connection: string[], peers_connected: number, version: string, port: number, network: string, pricing?: string}} Status
  * @typedef {{day: string, seconds_lent: number, seconds_used: number}} Day
  * @typedef {{vm: string, direction: string, short_id: string, name: string, since: string, seconds: number, credits: string,
  *   free: boolean, running: boolean}} Rental
- * @typedef {{has_money: boolean, lending_credits: string, renting_credits: string, grants_and_gifts_credits: string,
+ * @typedef {{lending_credits: string, renting_credits: string, grants_and_gifts_credits: string,
  *   payments_made_credits: string, seconds_lent: number, seconds_used: number, days: Day[], rentals: Rental[]}} Earnings
  * @typedef {{name: string, name_taken: boolean, claims: Record<string, string>, out: boolean, folder: string, invited: boolean,
  *   lends: boolean, paused: boolean, opens_port: boolean, earnings: Earnings, image: {state: string, text: string}}} Owner

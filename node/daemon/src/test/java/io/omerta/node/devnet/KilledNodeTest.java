@@ -241,7 +241,6 @@ class KilledNodeTest {
                                 == 1);
         for (Member member : network.members) {
             String where = kill + " at " + member.name();
-            assertEquals(0, member.peer().book().proofs(), where);
             new LiveLedger(member.peer()).read(own -> {
                 assertEquals(List.of(), own.checkInvariants(), where);
                 History history = own.node().history();

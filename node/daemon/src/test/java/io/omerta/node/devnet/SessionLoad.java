@@ -114,8 +114,7 @@ public final class SessionLoad {
                     founding.terms(),
                     limits(),
                     believed,
-                    RATE_MICROS,
-                    0);
+                    RATE_MICROS);
             start(Files.createDirectory(folder.resolve(Devnet.name(node))), identities.get(node), self);
         }
         for (UdpMesh mesh : meshes) {

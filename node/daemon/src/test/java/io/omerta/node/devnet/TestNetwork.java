@@ -7,7 +7,6 @@ import io.omerta.node.host.HostListener;
 import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.api.RentalServices;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Seven whole nodes with real keys, journals and stores on the disk, on links within the process. */
@@ -49,10 +47,6 @@ public final class TestNetwork implements AutoCloseable {
 
     /** The members have money once all run and are {@linkplain #admit admitted}. */
     public TestNetwork(Path folder, Map<String, Value> parameters) {
-        this(folder, signers -> FoundedChains.of(signers, parameters));
-    }
-
-    TestNetwork(Path folder, Function<List<Signer>, FoundedChains> found) {
         this.folder = folder;
         List<Signer> signers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
@@ -60,7 +54,7 @@ public final class TestNetwork implements AutoCloseable {
             secret[0] = (byte) (i + 1);
             signers.add(new Ed25519Signer(KeyPair.ofPrivateKey(secret)));
         }
-        founding = found.apply(signers);
+        founding = FoundedChains.of(signers, parameters);
         TreeMap<PeerId, Long> believed = new TreeMap<>();
         signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
         for (int i = 0; i < NODES; i++) {
@@ -68,18 +62,11 @@ public final class TestNetwork implements AutoCloseable {
                     identity(signers.get(i)),
                     founding.chains().get(i),
                     founding.terms(),
-                    founding.terms().v3() == null ? FirstParameters.ofPeers() : NodeLimits.V3,
+                    NodeLimits.V3,
                     believed,
-                    2_000_000,
-                    0));
+                    2_000_000));
             open.add(new ArrayList<>());
         }
-    }
-
-    /** Other terms hold for all nodes that are started from now on. */
-    void agreeOn(NetworkTerms terms) {
-        selves.replaceAll(self -> new LivePeer.Self(
-                self.identity(), self.chain(), terms, self.limits(), self.believedMicros(), self.rateMicros(), 0));
     }
 
     private static NodeIdentity identity(Signer signer) {
@@ -135,13 +122,7 @@ public final class TestNetwork implements AutoCloseable {
         LivePeer.Self self = selves.get(node);
         LivePeer peer = LivePeer.start(
                 self,
-                new LivePeer.Ports(
-                        self.terms().v3() == null ? disk.file() : disk.journal(),
-                        recorder,
-                        machines,
-                        HostClock.system(),
-                        listener,
-                        disk.store()),
+                new LivePeer.Ports(disk.journal(), recorder, machines, HostClock.system(), listener, disk.store()),
                 book);
         peer.connect(links -> outward.apply(hub.join(self.identity().peerId(), door.apply(links))));
         open.set(node, List.of(peer, machines, recorder, disk));

@@ -23,7 +23,7 @@ class GuardedClockTest {
         assertEquals(YEAR, ahead(clock.wallNanos()));
         computer.move(YEAR.negated());
         assertEquals(Duration.ZERO, ahead(clock.wallNanos()));
-        assertEquals(Long.MIN_VALUE, clock.latestNanos());
+        assertFalse(clock.guards());
     }
 
     @ParameterizedTest

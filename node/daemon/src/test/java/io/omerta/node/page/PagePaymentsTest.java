@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.service.NodeRefusedException;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
@@ -18,60 +18,37 @@ import org.junit.jupiter.api.Test;
 class PagePaymentsTest {
     private static final String FORM = new UUID(0, 1).toString();
 
-    private final List<String> commands = new ArrayList<>();
+    private final List<String> orders = new ArrayList<>();
 
-    /** What the node does with the next commands; after these it calls the payment signed. */
+    /** What the node does with the next commands; after these it calls the payment paid. */
     private final Queue<Supplier<String>> states = new ArrayDeque<>();
 
-    private boolean runsV3;
-
-    private final PagePayments payments = new PagePayments(
-            request -> {
-                commands.add(request.path("command").asText());
-                String state = states.isEmpty() ? "signed" : states.remove().get();
-                return JsonNodeFactory.instance
-                        .objectNode()
-                        .put("session", "5e")
-                        .put("state", state);
-            },
-            () -> runsV3);
+    private final PagePayments payments = new PagePayments(request -> {
+        orders.add(request.path("command").asText() + " " + request.path("id").asText());
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("state", states.isEmpty() ? "paid" : states.remove().get());
+    });
 
     private String problem(String amount) throws InterruptedException {
         return payments.pay(FORM, "bob", amount).at("/problems/amount").asText();
     }
 
     @Test
-    void aFormThatIsSentAgainOnlyAsksHowItsPaymentStands() throws Exception {
-        payments.pay(FORM, "bob", "7");
-        payments.pay(FORM, "bob", "7.0");
-        payments.pay(new UUID(0, 2).toString(), "bob", "7");
-        assertEquals(List.of("pay", "payment", "pay"), commands);
-    }
-
-    @Test
     void aFormThatHasPaidRefusesAnotherAmount() throws Exception {
-        payments.pay(FORM, "bob", "7");
-        assertTrue(
-                payments.pay(FORM, "bob", "8").at("/problems/amount").asText().contains("already paid 7"));
-        assertEquals(List.of("pay"), commands);
+        states.add(() -> {
+            throw new NodeRefusedException(
+                    "nothing was paid: the id belongs to the payment of 7 credits to bob; give each payment an id of its own");
+        });
+
+        assertTrue(problem("8").contains("already paid 7"));
     }
 
     @Test
     void aWrongAmountLeavesTheFormUsable() throws Exception {
-        assertTrue(
-                payments.pay(FORM, "bob", "1,5").at("/problems/amount").asText().contains("comma"));
-        payments.pay(FORM, "bob", "1.5");
-        assertEquals(List.of("pay"), commands);
-    }
-
-    @Test
-    void aFormWhoseAnswerWasLostDoesNotPayAgain() throws Exception {
-        states.add(() -> {
-            throw new NodeRefusedException("the node is stopping", new IOException());
-        });
-        assertTrue(problem("7").contains("may have paid"));
-        assertTrue(problem("7").contains("may have paid"));
-        assertEquals(List.of("pay"), commands);
+        assertTrue(problem("1,5").contains("comma"));
+        assertEquals("", problem("1.5"));
+        assertEquals(List.of("pay " + FORM), orders);
     }
 
     @Test
@@ -79,33 +56,20 @@ class PagePaymentsTest {
         states.add(() -> {
             throw new NodeRefusedException("nothing was paid");
         });
+
         assertThrows(NodeRefusedException.class, () -> problem("7"));
         assertEquals("", problem("6"));
-        assertEquals(List.of("pay", "pay"), commands);
-    }
-
-    @Test
-    void aPaymentThatFailsWhileItIsSignedIsReportedAsFailed() throws Exception {
-        states.addAll(List.of(() -> "signing", () -> "failed"));
-        assertEquals("failed", payments.pay(FORM, "bob", "7").path("state").asText());
-        assertEquals(List.of("pay", "payment"), commands);
-    }
-
-    @Test
-    void aFormThatHasPaidBeforeAMoveToV3DoesNotPayAfterIt() throws Exception {
-        payments.pay(FORM, "bob", "7");
-        runsV3 = true;
-        assertTrue(problem("7").contains("may have paid"));
-        assertEquals(List.of("pay"), commands);
+        assertEquals(Collections.nCopies(2, "pay " + FORM), orders);
     }
 
     /** The command "payment" would call it failed while it waits to be signed, and the page would offer to pay anew. */
     @Test
-    void underV3TheOrderIsRepeatedWithItsId() throws Exception {
-        runsV3 = true;
+    void theOrderIsRepeatedWithItsId() throws Exception {
         states.add(() -> "signing");
+
         payments.pay(FORM, "bob", "7");
         payments.pay(FORM, "bob", "7");
-        assertEquals(List.of("pay", "pay", "pay"), commands);
+
+        assertEquals(Collections.nCopies(3, "pay " + FORM), orders);
     }
 }

@@ -107,7 +107,7 @@ class FreeLeaseIT {
     }
 
     @Test
-    void othersAndOlderProgramsAreOfferedTheUsualPriceAndAPaidMachineIsNoLease() throws Exception {
+    void othersAreOfferedTheUsualPriceAndAPaidMachineIsNoLease() throws Exception {
         try (RentingPair pair = new RentingPair(folder, HOUR)) {
             PeerId friend = pair.id(CONSUMER);
             pair.offer = new OfferTerms(
@@ -121,7 +121,6 @@ class FreeLeaseIT {
                     List.of(ShortPeerId.of(friend).hex()));
             Note offers = Note.about("offers").with("leases", Value.Bool.TRUE);
             assertEquals(0, pair.ask(friend, offers).number("micros_per_hour", -1));
-            assertEquals(7, pair.ask(friend, Note.about("offers")).number("micros_per_hour"));
             assertEquals(7, pair.ask(pair.id(PROVIDER), offers).number("micros_per_hour"));
             Note reservation = pair.reservation(Hash.of(new byte[Hash.BYTES]), 0);
             assertEquals(

@@ -30,8 +30,8 @@ import io.omerta.node.rent.offer.ImageNotes;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.payment.Bills;
+import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
-import io.omerta.node.rent.payment.Payments;
 import io.omerta.node.rent.provider.Capacity;
 import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.protocol.chain.Chain;
@@ -46,6 +46,7 @@ import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.transaction.ComputeNatives;
@@ -213,8 +214,7 @@ final class RentingPair implements AutoCloseable {
                     NodeLimits.V3,
                     new TreeMap<>(Map.of(
                             signers.get(node == PROVIDER ? CONSUMER : PROVIDER).peerId(), 100_000_000L)),
-                    node == PROVIDER ? 1 : PRICE,
-                    0));
+                    node == PROVIDER ? 1 : PRICE));
         }
     }
 
@@ -304,7 +304,7 @@ final class RentingPair implements AutoCloseable {
         if (node != CONSUMER) {
             return;
         }
-        payment = Payments.of(peer, other -> id(PROVIDER).equals(other) || listeners.containsKey(node(other)));
+        payment = new MeteredPayment(peer, other -> id(PROVIDER).equals(other) || listeners.containsKey(node(other)));
         Asking asking = (to, question, patience) -> listeners.containsKey(PROVIDER)
                 ? CompletableFuture.completedFuture(ask(id(CONSUMER), Objects.requireNonNull(Note.read(question)))
                         .encode())
@@ -380,7 +380,7 @@ final class RentingPair implements AutoCloseable {
     /** The sum of the closings that the provider has signed; -1 while a lock is open. */
     long earnedMicros() {
         List<Wallet.Deal> deals = peers[PROVIDER]
-                .look(peer -> peer.money().orElseThrow().wallet().deals())
+                .look(peer -> ProtocolV3.ledger(peer).orElseThrow().wallet().deals())
                 .join();
         return deals.stream().anyMatch(deal -> deal.step() == Wallet.Step.OPEN)
                 ? -1

@@ -19,14 +19,15 @@ class BaseLimitTest {
     void membersReadTheLargestBaseAndALargerOneIsRefused() {
         int most = accountsMax();
 
-        BaseDocument largest = V2Migration.withinLimits(base(most));
-        String message = assertThrows(NodeRefusedException.class, () -> V2Migration.withinLimits(base(most + 1)))
+        BaseDocument largest = base(most);
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> base(most + 1).network(new Sha256Hasher()))
                 .getMessage();
 
         assertEquals(
                 Optional.of(largest),
                 MigrationFiles.parse(largest.bytes().toByteArray(), largest.id(new Sha256Hasher())));
-        assertTrue(message.startsWith("nothing was changed") && message.contains("at most 1048576"), message);
+        assertTrue(message.contains("at most 1048576"), message);
     }
 
     static int accountsMax() {

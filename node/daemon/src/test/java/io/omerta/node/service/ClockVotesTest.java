@@ -94,15 +94,4 @@ class ClockVotesTest {
         tell(OWN, 20);
         assertEquals(Verdict.OPEN, votes.between(later));
     }
-
-    @Test
-    void amongProgramsThatTellNoTimeTheComputerIsRight() {
-        votes.cannotTell(next());
-        assertTrue(votes.isNotAhead(NOW));
-        assertEquals(Verdict.COMPUTER, votes.between(NOW));
-        tell(OWN, 0);
-        assertEquals(Verdict.OWN, votes.between(NOW));
-        votes.keep(peer -> false);
-        assertEquals(Verdict.OPEN, votes.between(NOW));
-    }
 }

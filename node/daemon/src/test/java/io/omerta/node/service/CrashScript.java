@@ -48,7 +48,7 @@ public final class CrashScript {
         try {
             RunningNode ann = net.start("ann");
             RunningNode bob = net.join("bob");
-            bob.v3().ledger().listen(new V3Observer() {
+            bob.ledger().listen(new V3Observer() {
                 @Override
                 public void taken(Statement statement) {
                     CrashPoints.say(statement.kind() + " " + statement.id().toHex());
@@ -141,8 +141,7 @@ public final class CrashScript {
                     assertEquals(3, listed.size());
                 } else {
                     assertTrue(
-                            ann.v3()
-                                    .ledger()
+                            ann.ledger()
                                     .<Boolean>read(own -> own.node().archive().holds(Hash.ofHex(last))),
                             "lost: " + line);
                 }
@@ -150,7 +149,7 @@ public final class CrashScript {
             for (int number = 1; number <= payments; number++) {
                 pay(net, ann, number, line -> {});
             }
-            ann.v3().ledger().read(own -> {
+            ann.ledger().read(own -> {
                 History history = own.node().history();
                 assertEquals(
                         listed,

@@ -78,7 +78,7 @@ class DamagedHistoryIT {
         for (int run = 0; run < 2; run++) {
             ann = run == 0 ? ann : net.start("ann");
             for (int i = 0; i < 3; i++) {
-                ann.v3().ledger().pay(bob.peerId(), 1_000);
+                ann.ledger().pay(bob.peerId(), 1_000);
                 paidMicros += 1_000;
             }
             TestNodes.await(() -> digest(ann).equals(digest(bob)));
@@ -87,7 +87,7 @@ class DamagedHistoryIT {
     }
 
     private static Hash digest(RunningNode node) {
-        return node.v3().ledger().read(ledger -> ledger.node().archive().digest());
+        return node.ledger().read(ledger -> ledger.node().archive().digest());
     }
 
     private Path largest(String part) throws IOException {
@@ -244,7 +244,7 @@ class DamagedHistoryIT {
 
         bob = net.start("bob");
         AtomicInteger kept = new AtomicInteger();
-        bob.v3().ledger().read(ledger -> {
+        bob.ledger().read(ledger -> {
             ledger.node().archive().forEach(statement -> kept.incrementAndGet());
             return true;
         });

@@ -63,7 +63,7 @@ class DoctorAndStartIT {
     void bothAgreeWhicheverFileOfAMemberIsHurt() throws Exception {
         try (V3Network net = new V3Network(root)) {
             RunningNode ann = net.create("ann");
-            net.admitted("bob").v3().ledger().pay(ann.peerId(), 1_000);
+            net.admitted("bob").ledger().pay(ann.peerId(), 1_000);
         }
         Path bob = root.resolve("bob");
         Files.writeString(bob.resolve("grant"), "320\n");

@@ -82,8 +82,8 @@ public final class HistoryFigures {
     /** Ready means that it has paid, and could answer a neighbour's first question. */
     private static void start(NodeFolder folder) {
         try (RunningNode node = node(folder)) {
-            node.v3().ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
-            node.v3().ledger().read(ledger -> ledger.node().archive().digest());
+            node.ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
+            node.ledger().read(ledger -> ledger.node().archive().digest());
             print("ready after %.1f CPU s, with %d MiB of heap", cpuSeconds(), heapMib());
         }
     }
@@ -105,7 +105,7 @@ public final class HistoryFigures {
     /** Returns how many statements have come, which is the wanted number if the download is over. */
     private static long await(RunningNode node, long wanted) throws InterruptedException {
         while (true) {
-            long taken = node.v3().ledger().read(ledger -> ledger.node()
+            long taken = node.ledger().read(ledger -> ledger.node()
                     .links()
                     .download()
                     .map(Download::statements)

@@ -33,7 +33,7 @@ class IdleNodeIT {
     /** An input that changes nothing, after some time. */
     private static void idle(RunningNode node, SetClock clock, Duration time) {
         clock.skip(time);
-        node.v3().ledger().order(new LedgerCommand.Abstain(Set.of()));
+        node.ledger().order(new LedgerCommand.Abstain(Set.of()));
     }
 
     private static long hoursOnline(NodeFolder folder) {

@@ -75,7 +75,7 @@ class JournalCareIT {
     }
 
     private static boolean compact(RunningNode node) {
-        return node.journalCare().compact(node.peer(), checkpoint -> false);
+        return node.journalCare().compact(node.peer());
     }
 
     private static String warnings(RunningNode node) {
@@ -84,8 +84,7 @@ class JournalCareIT {
 
     private void assertStartsWithItsMoney() {
         try (RunningNode node = TestNodes.start(folder)) {
-            assertEquals(
-                    "500", new NodeMoney(node).wallet().path("free_credits").asText());
+            assertEquals("500", new V3Wallet(node).answer().path("free_credits").asText());
             assertEquals(List.of(id), node.look(Peer::members).listed());
             assertTrue(node.look(node.invariants()::check));
         }
@@ -145,8 +144,8 @@ class JournalCareIT {
 
         try (RunningNode node = TestNodes.start(folder)) {
             assertFalse(warnings(node).contains("missing or damaged"), "a start does not read it");
-            assertEquals(
-                    "500", new NodeMoney(node).wallet().path("free_credits").asText());
+            assertEquals("500", new V3Wallet(node).answer().path("free_credits").asText());
+            node.look(Peer::chain).history().forEach(block -> {});
             assertTrue(warnings(node).contains("the file with block 1 is missing or damaged"), warnings(node));
             assertTrue(compact(node));
             List<String> ofBackup = new ArrayList<>();
@@ -155,7 +154,8 @@ class JournalCareIT {
 
             bytes[bytes.length / 2] ^= 1;
             Files.write(file, bytes);
-            assertFalse(new NodeMoney(node).wallet().has("history"));
+            node.look(Peer::chain).history().forEach(block -> {});
+            assertFalse(warnings(node).contains("missing or damaged"), warnings(node));
         }
     }
 
@@ -173,7 +173,7 @@ class JournalCareIT {
                                 HostClock.system(),
                                 new NodeEnd(NodeMetrics.rejections(new PrometheusRegistry()))),
                         new SessionBook())) {
-            care.watch(peer, checkpoint -> false);
+            care.watch(peer);
             addBlocks(peer, 20);
             TestNodes.await(() -> care.failures() > 0);
             assertEquals(

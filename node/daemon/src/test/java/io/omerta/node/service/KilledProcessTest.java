@@ -37,14 +37,13 @@ class KilledProcessTest {
         }
         try (RunningNode again = TestNodes.start(killedFolder)) {
             assertTrue(
-                    again.v3()
-                            .ledger()
+                    again.ledger()
                             .<Boolean>read(own -> own.node().history().ledger().counts(seen)),
                     "lost: " + seen);
         }
     }
 
     private static Account account(RunningNode at, PeerId of) {
-        return at.v3().ledger().read(own -> own.node().history().ledger().account(of));
+        return at.ledger().read(own -> own.node().history().ledger().account(of));
     }
 }

@@ -82,11 +82,11 @@ class LostHeadsIT {
     }
 
     private static List<PeerId> witnesses(RunningNode node) {
-        return node.v3().ledger().read(own -> own.node().history().members().witnesses());
+        return node.ledger().read(own -> own.node().history().members().witnesses());
     }
 
     private static void awaitQuiet(RunningNode node) throws InterruptedException {
-        TestNodes.await(() -> node.v3().ledger().read(own -> !own.node().links().isReconciling()));
+        TestNodes.await(() -> node.ledger().read(own -> !own.node().links().isReconciling()));
     }
 
     @Test

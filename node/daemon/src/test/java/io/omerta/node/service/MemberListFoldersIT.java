@@ -7,30 +7,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.peer.LivePeer;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.store.FileJournal;
-import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.protocol.job.ProviderRecord;
-import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.journal.CatchUpEntry;
-import io.omerta.protocol.money.journal.EntryCodec;
-import io.omerta.protocol.money.journal.LedgerEntry;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ReplayedPeer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
@@ -46,7 +35,6 @@ class MemberListFoldersIT {
     private static final Instant COMPACTED = Instant.parse("2027-01-09T14:26:37Z");
     private static final String MEMBER_LIST = "number 1 with 6a43905d1efed90a desk, a831f055b5079e3b lab";
     private static final String RUNNING_JOB = "3ee26260";
-    private static final byte LEDGER_PART = 5;
 
     @TempDir
     private Path temporary;
@@ -62,7 +50,7 @@ class MemberListFoldersIT {
             assertStewardIsWhole(node);
             assertEquals(
                     "2027-01-18T06:18:40Z",
-                    new NodeMoney(node).wallet().at("/payments/0/locked_until").asText());
+                    new V3Wallet(node).answer().at("/payments/0/locked_until").asText());
         }
     }
 
@@ -81,8 +69,8 @@ class MemberListFoldersIT {
             assertEquals(List.of("27.598"), credits(node, "incoming"));
             assertEquals(
                     "20",
-                    new NodeMoney(node)
-                            .wallet()
+                    new V3Wallet(node)
+                            .answer()
                             .at("/trust/0/trusted_for_credits")
                             .asText());
             assertEquals("8612b7a5070d26ef05d4ec067b0780ceee53f59f71cb759e32f584a4546e3bea", hashAt(node, 5));
@@ -144,43 +132,6 @@ class MemberListFoldersIT {
         }
     }
 
-    @Test
-    void whatItExpectsForOthersSurvivesAReplayAndTheNextCompaction() throws IOException {
-        NodeFolder folder = folder("returned");
-        LivePeer.Self self = PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.initial());
-        try (FileJournal file = FileJournal.open(folder.journal(), folder.synced())) {
-            ShrinkingJournal journal = new ShrinkingJournal(file, 0, () -> Long.MAX_VALUE);
-            List<Object> stored = entriesSinceVersion5(journal.readAll());
-            Peer peer = new ReplayedPeer(
-                            self.apart(), MoneyObserver.none(), 1_000_000 * COMPACTED.toEpochMilli(), journal.readAll())
-                    .peer();
-
-            try (Compaction compaction = Compaction.begin(journal.draft(step -> {}), peer, false)) {
-                compaction.finish(self.apart(), () -> false);
-            }
-
-            assertEquals(5, stored.size());
-            assertEquals(
-                    List.of(11_841_945L, 345_555L),
-                    stored.stream()
-                            .filter(CatchUpEntry.Expected.class::isInstance)
-                            .map(entry -> ((CatchUpEntry.Expected) entry).micros())
-                            .toList());
-            assertEquals(stored, entriesSinceVersion5(journal.readAll()));
-        }
-    }
-
-    private static List<Object> entriesSinceVersion5(List<byte[]> journal) {
-        return journal.stream()
-                .filter(entry -> entry[0] == LEDGER_PART)
-                .<Object>map(entry -> EntryCodec.decode(Arrays.copyOfRange(entry, 1, entry.length))
-                        .orElseThrow())
-                .filter(entry -> entry instanceof CatchUpEntry.Expected
-                        || entry instanceof CatchUpEntry.Raised
-                        || entry instanceof LedgerEntry.NewestAncestor)
-                .toList();
-    }
-
     private static void assertStewardIsWhole(RunningNode node) {
         assertEquals(List.of("388.85", "80", "0.05"), credits(node, "free", "reserve", "deposit"));
         assertEquals("51d5cf4f510b681ac533fcfa2cc3450576be97a15c82031efd96bb3c9ee738d6", hashAt(node, 14));
@@ -209,7 +160,7 @@ class MemberListFoldersIT {
     }
 
     private static List<String> credits(RunningNode node, String... fields) {
-        JsonNode wallet = new NodeMoney(node).wallet();
+        JsonNode wallet = new V3Wallet(node).answer();
         return Stream.of(fields)
                 .map(field -> wallet.path(field + "_credits").asText())
                 .toList();

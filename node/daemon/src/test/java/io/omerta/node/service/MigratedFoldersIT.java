@@ -54,7 +54,6 @@ class MigratedFoldersIT {
         try (MovingNetwork net = new MovingNetwork(temporary, copied)) {
             net.start(STEWARD);
             net.join("carol", STEWARD);
-            net.await("it acts", () -> net.node(STEWARD).peer().listening().isEmpty());
             boolean needsSteward =
                     net.node(STEWARD).look(Peer::members).steward().isEmpty();
             if (needsSteward) {
@@ -150,10 +149,7 @@ class MigratedFoldersIT {
 
     private static long firmMicros(MovingNetwork net, String name) {
         PeerId id = net.id(name);
-        return net.node(name)
-                .v3()
-                .ledger()
-                .read(own -> own.node().history().firm().balanceMicros(id));
+        return net.node(name).ledger().read(own -> own.node().history().firm().balanceMicros(id));
     }
 
     private static String refusal(MovingNetwork net, String name) {

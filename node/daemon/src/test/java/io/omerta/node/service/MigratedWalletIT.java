@@ -33,7 +33,6 @@ class MigratedWalletIT {
         try (MovingNetwork net = new MovingNetwork(temporary, Instant.parse("2027-01-04T02:50:19Z"))) {
             net.start(STEWARD);
             net.join("carol", STEWARD);
-            net.await("it acts", () -> net.node(STEWARD).peer().listening().isEmpty());
             net.ask(STEWARD, "admit", "peer", net.id("carol").toHex(), "no_grant", true);
             net.await(
                     "the lock is confirmed",
@@ -74,31 +73,8 @@ class MigratedWalletIT {
         }
     }
 
-    @Test
-    void paymentsOfProtocolV2CountOnceAfterTheSwitch() throws Exception {
-        try (MovingNetwork net = new MovingNetwork(temporary, Instant.now())) {
-            net.found("ann", "bob");
-            net.payUnderV2("ann", "bob", "3");
-            net.pass(Duration.ofMinutes(70));
-            net.payUnderV2("ann", "bob", "4"); // not confirmed yet, so v3 takes it over
-
-            net.migrate("ann");
-            net.awaitSwitch("ann", "bob");
-            net.await("v3 has the second one", () -> net.balanceMicros("bob", "bob") == 107_000_000);
-
-            assertEquals(
-                    "4", net.ask("bob", "wallet").path("gifts_received_credits").asText());
-            assertEquals(
-                    "7",
-                    net.ask("bob", "earnings").path("grants_and_gifts_credits").asText());
-            assertEquals(
-                    "7",
-                    net.ask("ann", "earnings").path("payments_made_credits").asText());
-        }
-    }
-
     private JsonNode checked(MovingNetwork net, String name) throws Exception {
-        assertEquals(List.of(), net.node(name).v3().ledger().read(ledger -> ledger.readings()
+        assertEquals(List.of(), net.node(name).ledger().read(ledger -> ledger.readings()
                 .checkSums()));
         Path export = temporary.resolve(name + ".json");
         try (FolderHistory history = FolderHistory.read(net.folder(name));

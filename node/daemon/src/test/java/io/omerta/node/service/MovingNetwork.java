@@ -12,33 +12,26 @@ import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Real nodes on loopback whose clock a test winds forward. A node that switches is started again, as {@code omerta node start} does. */
 final class MovingNetwork implements AutoCloseable, HostClock {
@@ -82,14 +75,8 @@ final class MovingNetwork implements AutoCloseable, HostClock {
 
     RunningNode.Start setup(String name) throws IOException {
         TestNodes.configure(folder(name));
-        Files.writeString(
-                folder(name).config(),
-                "gossip: {keepalive: 100 ms, comparison: 300 ms, request: 500 ms}\n",
-                StandardOpenOption.APPEND);
         NodeConfig config = NodeConfig.read(folder(name).config())
                 .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS)
-                // A node that listens takes each step of the clock for an absence.
-                .with(ConfigKey.LISTENING_MILLIS, folder(name).origin().isCopy() ? 100L : 0L)
                 .with(
                         ConfigKey.BOOTSTRAP,
                         running.values().stream().map(TestNodes::address).toList());
@@ -116,26 +103,6 @@ final class MovingNetwork implements AutoCloseable, HostClock {
 
     String invite(String inviter) {
         return ask(inviter, "invite").path("invite").asText();
-    }
-
-    /** Starts a network of protocol v2 in which each has 100 credits and is listed. */
-    void found(String steward, String... members) throws Exception {
-        Map<PeerId, Long> money = new TreeMap<>();
-        for (String name : Stream.concat(Stream.of(steward), Stream.of(members)).toList()) {
-            money.put(folder(name).prepare(null, new SecureRandom()), 100_000_000L);
-        }
-        NetworkKey key = new NetworkKey(new byte[NetworkKey.BYTES]);
-        folder(steward).make(key, null, List.of(), self -> {
-            new StewardFile(folder(steward)).appoint(self, key);
-            return NetworkTerms.founded(money).withGrace(GracePeriod.DEFAULT);
-        });
-        start(steward);
-        for (String name : members) {
-            join(name, steward);
-            ask(steward, "admit", "peer", id(name).toHex());
-        }
-        await("they are listed", () -> Stream.of(members)
-                .allMatch(name -> node(name).look(Peer::members).listed().size() > members.length));
     }
 
     /** Makes every write of a file fail, by taking the name of its draft. */
@@ -198,7 +165,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     boolean hasSwitched(String name) {
-        return node(name).peer().terms().v3() != null;
+        return !node(name).peer().terms().awaitsBase();
     }
 
     void awaitSwitch(String... names) throws Exception {

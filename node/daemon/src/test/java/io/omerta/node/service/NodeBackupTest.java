@@ -55,9 +55,9 @@ class NodeBackupTest {
             RunningNode node = net.admitted("node");
             PeerId payee = steward.peerId();
             long expected = V3Network.GRANT_MICROS + 3;
-            node.v3().ledger().pay(payee, 1);
+            node.ledger().pay(payee, 1);
             assertTrue(NodeBackup.write(node.folder(), backup, null, SEAL) < 20_000);
-            node.v3().ledger().pay(payee, 2);
+            node.ledger().pay(payee, 2);
             net.awaitBalance(steward, payee, expected);
             net.stop(node);
 
@@ -80,7 +80,9 @@ class NodeBackupTest {
                     () -> NodeBackup.restore(keys, again, List.of(TestNodes.address(steward)), null, null, null));
             assertTrue(refusal.getMessage().contains("there are no terms in it"), refusal.getMessage());
             NodeBackup.restore(keys, again, List.of(), invite(steward), null, null);
-            assertEquals(restored.v3(), again.v3());
+            assertEquals(
+                    restored.networkTerms().network().id(),
+                    again.networkTerms().network().id());
             TestNodes.configure(again);
             net.awaitBalance(net.start("again"), payee, expected);
         }

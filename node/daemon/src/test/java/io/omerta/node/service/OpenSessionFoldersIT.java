@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
@@ -62,7 +61,7 @@ class OpenSessionFoldersIT {
     }
 
     private static String wallet(RunningNode node, String field) {
-        return new NodeMoney(node).wallet().path(field + "_credits").asText();
+        return new V3Wallet(node).answer().path(field + "_credits").asText();
     }
 
     private static String state(RunningNode node, ShippedTransactions transaction) {
@@ -108,8 +107,8 @@ class OpenSessionFoldersIT {
                 assertEquals(wallet(provider, "earned"), wallet(consumer, "spent"));
                 assertEquals(
                         Amount.micros(wallet(consumer, "spent")),
-                        new NodeMoney(consumer)
-                                .wallet()
+                        new V3Wallet(consumer)
+                                .answer()
                                 .path("payments")
                                 .valueStream()
                                 .mapToLong(row -> Amount.micros(
@@ -140,14 +139,5 @@ class OpenSessionFoldersIT {
         assertEquals(
                 "da080bb06970366d0add7bfcf9ec9e81102eee6c4c25406b8f2f41a22b75acd9",
                 image.part(Image.Role.KERNEL).orElseThrow().hash().toHex());
-    }
-
-    @Test
-    void termsWithoutGraceAreWrittenAsThatCommitWroteThem() throws IOException {
-        NodeFolder folder = folder("consumer");
-        NetworkTerms founded = NetworkTerms.founded(
-                Objects.requireNonNull(folder.networkTerms().metered()).accountsMicros());
-        TermsFile.write(temporary.resolve("terms"), founded);
-        assertEquals(-1, Files.mismatch(folder.terms(), temporary.resolve("terms")));
     }
 }

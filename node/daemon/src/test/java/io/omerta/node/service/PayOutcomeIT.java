@@ -54,7 +54,7 @@ class PayOutcomeIT {
 
     @Test
     void onlyTheLedgersAnswerToAnOrderRefusesIt() {
-        LiveLedger ledger = bob.v3().ledger();
+        LiveLedger ledger = bob.ledger();
         ledger.listen(new V3Observer() {
             @Override
             public void taken(Statement statement) {
@@ -78,7 +78,7 @@ class PayOutcomeIT {
     /** For each payment from now on, whether it was ordered without a wait for its payee. */
     private List<Boolean> awayInEachOrder() {
         List<Boolean> away = new CopyOnWriteArrayList<>();
-        bob.v3().ledger().listen(new V3Observer() {
+        bob.ledger().listen(new V3Observer() {
             @Override
             public void obeying(LedgerCommand command) {
                 if (command instanceof LedgerCommand.Pay pay) {
@@ -111,7 +111,7 @@ class PayOutcomeIT {
 
     @Test
     void ordersOvertakeAPaymentThatWaitsAndEachGetsItsOwnOutcome() throws Exception {
-        LiveLedger ledger = bob.v3().ledger();
+        LiveLedger ledger = bob.ledger();
         PeerId silent = PeerId.of(new byte[PeerId.BYTES]);
         List<FutureTask<Hash>> waiting = Stream.generate(() -> new FutureTask<>(() -> ledger.pay(silent, 1)))
                 .limit(20)
@@ -135,7 +135,7 @@ class PayOutcomeIT {
     void aNodeThatStopsAfterItHasSignedReportsNoErrorAndPaysOnce() throws Exception {
         RunningNode payer = bob;
         Thread stopping = new Thread(() -> net.stop(payer));
-        payer.v3().ledger().listen(new V3Observer() {
+        payer.ledger().listen(new V3Observer() {
             @Override
             public void paid(PeerId payee, long micros, Hash payment) {
                 stopping.start();

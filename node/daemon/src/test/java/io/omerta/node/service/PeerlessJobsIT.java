@@ -69,13 +69,11 @@ class PeerlessJobsIT {
         return node;
     }
 
-    /** A node that has joined a network, and so signs nothing before it has met a neighbour. */
-    private RunningNode resumeStoredConsumer(long listeningMillis) throws Exception {
+    private RunningNode resumeStoredConsumer() throws Exception {
         NodeConfig config = NodeConfig.read(folder.config())
                 .with(ConfigKey.LISTEN_ADDRESS, InetAddress.getLoopbackAddress())
                 .with(ConfigKey.LISTEN_PORT, 0)
-                .with(ConfigKey.HTTP, Optional.empty())
-                .with(ConfigKey.LISTENING_MILLIS, listeningMillis);
+                .with(ConfigKey.HTTP, Optional.empty());
         SetClock clock = new SetClock().move(Duration.between(Instant.now(), Instant.parse("2027-01-02T12:36:51Z")));
         EventLog log = new EventLog(System.err, ConfigKey.LogLevel.ERROR, ConfigKey.LogFormat.TEXT);
         return served(RunningNode.start(new RunningNode.Start(folder, config, null, clock, log)));
@@ -143,24 +141,17 @@ class PeerlessJobsIT {
     }
 
     @Test
-    void aStoredJobWithAPaidVmCanBeFetchedAndItsVmIsLeftAlone() throws Exception {
+    void aStoredJobWithAPaidVmCanBeFetchedAndListsItsVm() throws Exception {
         StoredFolders.unpack("steward", temporary);
         folder = new NodeFolder(temporary.resolve("consumer"));
-        try (RunningNode node = resumeStoredConsumer(2_000)) {
+        try (RunningNode unused = resumeStoredConsumer()) {
             JsonNode job = ask("swarm_list", "").at("/jobs/0");
             assertEquals(
                     List.of("running", 1),
                     List.of(job.path("state").asText(), job.path("ends").size()));
             assertTrue(Files.exists(Path.of(job.path("results").asText(), "0.out")));
-            await(() -> ask("job_list", "").at("/jobs/0/waiting_for").asText().contains("no neighbour is connected"));
-            assertTrue(refusal("list", "").contains("not ready yet"));
-            assertTrue(node.peer().listening().isPresent());
-        }
-        try (RunningNode unused = resumeStoredConsumer(0)) {
             JsonNode vm = ask("list", "").at("/machines/0");
-            assertEquals("running", vm.path("state").asText());
             assertTrue(vm.path("provider_id").asText().matches("[0-9a-f]{16}"));
-            assertEquals(1, ask("job_list", "").at("/jobs/0/machines").asInt());
         }
     }
 
@@ -168,7 +159,7 @@ class PeerlessJobsIT {
     void thePageShowsAStoredJobAndDownloadsItsResultsWithSavedOutputs() throws Exception {
         StoredFolders.unpack("steward", temporary);
         folder = new NodeFolder(temporary.resolve("consumer"));
-        try (RunningNode unused = resumeStoredConsumer(2_000);
+        try (RunningNode unused = resumeStoredConsumer();
                 OwnerPage page = new OwnerPage(folder, (file, seal) -> List.of())) {
             JsonNode job = ask("job_list", "").at("/jobs/0");
             Path saved = Files.createDirectory(Path.of(job.path("results").asText(), "1.partial"));

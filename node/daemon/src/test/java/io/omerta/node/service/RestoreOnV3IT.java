@@ -75,7 +75,7 @@ class RestoreOnV3IT {
     }
 
     private static Hash pay(RunningNode payer, PeerId payee, long credits) {
-        return payer.v3().ledger().pay(payee, credits * CREDIT);
+        return payer.ledger().pay(payee, credits * CREDIT);
     }
 
     private static void assertRuns(RunningNode node) {
@@ -249,7 +249,7 @@ class RestoreOnV3IT {
     }
 
     private static boolean isFirm(RunningNode at, Hash payment) {
-        return at.v3().ledger().read(ledger -> ledger.node().history().firm().counts(payment));
+        return at.ledger().read(ledger -> ledger.node().history().firm().counts(payment));
     }
 
     private static List<String> warnings(RunningNode node, String word) {
@@ -279,7 +279,7 @@ class RestoreOnV3IT {
         AtomicBoolean goesOn = new AtomicBoolean(true);
         CompletableFuture<Void> paying = CompletableFuture.runAsync(() -> {
             while (goesOn.get()) {
-                ann.v3().ledger().pay(bobId, 1);
+                ann.ledger().pay(bobId, 1);
             }
         });
         for (int i = 0; i < 3; i++) {
@@ -324,8 +324,7 @@ class RestoreOnV3IT {
             bob = net.start("bob");
 
             assertEquals(dump == notes ? 0 : GRANT_MICROS + 11 * CREDIT, net.balanceMicros(bob, annId));
-            assertTrue(
-                    bob.v3().ledger().<Boolean>read(ledger -> ledger.readings().hasOwnLimit(annId)));
+            assertTrue(bob.ledger().<Boolean>read(ledger -> ledger.readings().hasOwnLimit(annId)));
             assertEquals(List.of(), warnings(bob, "damaged"));
             net.stop(bob);
         }

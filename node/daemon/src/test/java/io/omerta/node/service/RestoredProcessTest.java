@@ -75,7 +75,7 @@ class RestoredProcessTest {
     }
 
     private static List<Hash> payments(RunningNode at, PeerId of) {
-        return at.v3().ledger().read(own -> own.node().history().ledger().chain(of, Long.MAX_VALUE).stream()
+        return at.ledger().read(own -> own.node().history().ledger().chain(of, Long.MAX_VALUE).stream()
                 .map(item -> item.entry().origin().id())
                 .toList());
     }

@@ -55,7 +55,7 @@ class ReturningNodeTest {
         copied.introduce(List.of(TestNodes.address(neighbour)));
         RunningNode copy = kept(TestNodes.start(copied));
         await(() -> copy.isConnected(neighbour.peerId()));
-        Hash payment = copy.v3().ledger().pay(neighbour.peerId(), 5);
+        Hash payment = copy.ledger().pay(neighbour.peerId(), 5);
         await(() -> counts(neighbour, payment));
         folder.introduce(List.of(TestNodes.address(neighbour)));
         original.reload();
@@ -65,11 +65,11 @@ class ReturningNodeTest {
         assertFalse(why.isPassing());
         assertTrue(why.getMessage().contains("This one began later and ends"), why.getMessage());
         await(() -> counts(original, payment));
-        Hash next = original.v3().ledger().pay(neighbour.peerId(), 7);
+        Hash next = original.ledger().pay(neighbour.peerId(), 7);
         await(() -> counts(neighbour, next) && counts(neighbour, payment));
     }
 
     private static boolean counts(RunningNode at, Hash payment) {
-        return at.v3().ledger().read(own -> own.node().history().ledger().counts(payment));
+        return at.ledger().read(own -> own.node().history().ledger().counts(payment));
     }
 }

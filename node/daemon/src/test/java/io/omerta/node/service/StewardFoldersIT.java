@@ -58,7 +58,7 @@ class StewardFoldersIT {
     @Test
     void theProviderKeepsItsIncomeAndTrust() throws Exception {
         try (RunningNode node = StoredFolders.resume(folder("provider"), clock)) {
-            JsonNode wallet = new NodeMoney(node).wallet();
+            JsonNode wallet = new V3Wallet(node).answer();
             assertEquals("27.53", wallet.path("incoming_credits").asText());
             assertEquals("20", wallet.at("/trust/0/trusted_for_credits").asText());
         }
@@ -74,7 +74,7 @@ class StewardFoldersIT {
     }
 
     private static void assertStewardIsWhole(RunningNode node) {
-        JsonNode wallet = new NodeMoney(node).wallet();
+        JsonNode wallet = new V3Wallet(node).answer();
         assertEquals("388.87", wallet.path("free_credits").asText());
         assertEquals("80", wallet.path("reserve_credits").asText());
         assertEquals("3.6", wallet.path("locked_credits").asText());

@@ -44,7 +44,6 @@ final class StoredFolders {
                 .with(ConfigKey.LISTEN_ADDRESS, InetAddress.getLoopbackAddress())
                 .with(ConfigKey.LISTEN_PORT, 0)
                 .with(ConfigKey.RECORDING, false)
-                .with(ConfigKey.LISTENING_MILLIS, 100L)
                 .with(ConfigKey.HTTP, Optional.empty());
         EventLog log = new EventLog(
                 new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
@@ -57,7 +56,6 @@ final class StoredFolders {
     static RunningNode resume(NodeFolder folder, HostClock clock) {
         NodeConfig config = NodeConfig.read(folder.config())
                 .with(ConfigKey.LISTEN_PORT, 0)
-                .with(ConfigKey.LISTENING_MILLIS, 0L)
                 .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS);
         return RunningNode.start(new RunningNode.Start(
                 folder,

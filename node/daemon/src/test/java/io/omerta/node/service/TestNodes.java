@@ -31,7 +31,6 @@ final class TestNodes {
             """
             listen: {address: 127.0.0.1, port: 0}
             admin: {http: off}
-            start: {listen: 100 ms}
             """;
 
     private static final NetworkKey KEY = new NetworkKey(new byte[NetworkKey.BYTES]);

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,18 +145,16 @@ class V3BadInputIT {
     @Test
     void aStatementOfAnotherNetworkIsRefusedAlthoughTheStewardHasSignedIt() throws Exception {
         RunningNode bob = net.admitted("bob");
-        NetworkTerms other = NetworkTerms.usual()
-                .withGrace(GracePeriod.DEFAULT)
-                .withV3(NetworkTerms.V3.created(new Appointment(ann.peerId(), "another key"), GRANT));
+        NetworkTerms other = NetworkTerms.created(
+                new Appointment(ann.peerId(), "another key"), GRANT, GracePeriod.DEFAULT, Map.of());
         NodeIdentity identity = NodeFolder.inProtocol(ann.identity().signer());
         Statement payment = new Author(
                         new Reader(other.network(), identity.hasher(), identity.verifier()), identity.signer())
                 .payment(null, bob.peerId(), 5_000_000, System.currentTimeMillis());
 
-        ann.v3().ledger().order(LedgerCommand.Send.of(bob.peerId(), List.of(payment)));
+        ann.ledger().order(LedgerCommand.Send.of(bob.peerId(), List.of(payment)));
 
-        TestNodes.await(
-                () -> bob.v3().ledger().read(own -> own.node().refusals().containsKey(Refusal.FOREIGN)));
+        TestNodes.await(() -> bob.ledger().read(own -> own.node().refusals().containsKey(Refusal.FOREIGN)));
         assertTrue(awaitMessage(bob, "another network").contains("omerta node peers"));
         assertEquals(GRANT, net.balanceMicros(bob, bob.peerId()));
     }
@@ -219,7 +218,7 @@ class V3BadInputIT {
         RunningNode signer = net.start(steward);
         RunningNode newcomer = net.start(member);
         TestNodes.await(() -> signer.isConnected(newcomer.peerId()));
-        signer.v3().ledger().order(new LedgerCommand.ConfirmRestore());
+        signer.ledger().order(new LedgerCommand.ConfirmRestore());
         net.ask(signer, "admit", "peer", newcomer.peerId().toHex());
         net.awaitBalance(newcomer, newcomer.peerId(), GRANT);
         net.stop(newcomer);

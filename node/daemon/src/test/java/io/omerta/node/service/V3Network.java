@@ -127,7 +127,7 @@ final class V3Network implements AutoCloseable {
     }
 
     long balanceMicros(RunningNode at, PeerId account) {
-        return at.v3().ledger().read(ledger -> ledger.node().history().ledger().balanceMicros(account));
+        return at.ledger().read(ledger -> ledger.node().history().ledger().balanceMicros(account));
     }
 
     void awaitBalance(RunningNode at, PeerId account, long micros) throws InterruptedException {

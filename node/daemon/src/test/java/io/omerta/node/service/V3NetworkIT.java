@@ -66,15 +66,13 @@ class V3NetworkIT {
     }
 
     @Test
-    void turnsAndTheOwnersPriorityAreOnUnlessConfiguredOtherwise() throws Exception {
+    void turnsAndTheOwnersPriorityAreOnByDefault() throws Exception {
         try (V3Network net = new V3Network(root)) {
             RunningNode ann = net.create("ann");
-            NodeConfig usual = ann.ledger().withDefaults(NodeConfig.initial());
-            NodeConfig own = ann.ledger().withDefaults(NodeConfig.initial().with(ConfigKey.MACHINES_TURNS, 0L));
+            NodeConfig usual = ann.config();
 
             assertEquals(600_000, usual.get(ConfigKey.MACHINES_TURNS));
             assertTrue(usual.get(ConfigKey.MACHINES_OWNER_FIRST));
-            assertEquals(0, own.get(ConfigKey.MACHINES_TURNS));
         }
     }
 
@@ -114,8 +112,7 @@ class V3NetworkIT {
             synchronized (ann.journalCare().journal()) {
                 ann.peer().command(new MemberCommand.Admit(List.of(CrashScript.PAYEE)).toInput());
                 ann.peer().command(new LedgerCommand.Pay(CrashScript.PAYEE, 1, session).toInput());
-                TestNodes.await(
-                        () -> ann.v3().ledger().read(own -> own.readings().isSigned(session)));
+                TestNodes.await(() -> ann.ledger().read(own -> own.readings().isSigned(session)));
                 answers = List.of(
                         owners.submit(() -> net.ask(ann, "payment", "session", session.toHex())),
                         owners.submit(() -> net.ask(ann, "wallet")));
@@ -137,9 +134,8 @@ class V3NetworkIT {
             PeerId laptop = net.admitted("laptop").peerId();
             PeerId bob = net.admitted("bob").peerId();
             PeerId lab = net.admitted("lab").peerId();
-            Supplier<Set<PeerId>> witnesses = () -> Set.copyOf(ann.v3()
-                    .ledger()
-                    .<List<PeerId>>read(own -> own.node().office().newestWitnesses()));
+            Supplier<Set<PeerId>> witnesses = () -> Set.copyOf(
+                    ann.ledger().<List<PeerId>>read(own -> own.node().office().newestWitnesses()));
             net.ask(ann, "witnesses", "peers", List.of(laptop.toHex()), "replace", true);
             assertEquals(Set.of(ann.peerId()), witnesses.get());
 

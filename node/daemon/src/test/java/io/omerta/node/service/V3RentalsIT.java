@@ -91,7 +91,7 @@ class V3RentalsIT {
     }
 
     private static void compact(RunningNode node) {
-        assertTrue(node.journalCare().compact(node.peer(), checkpoint -> false));
+        assertTrue(node.journalCare().compact(node.peer()));
     }
 
     @Test

@@ -12,8 +12,9 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.chain.PeerHead;
+import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.SessionCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -81,7 +82,10 @@ class WrongClockTest {
     private static Duration write(RunningNode node) {
         PeerHead head = new PeerHead(node.look(peer -> peer.chain().checkpoint()), 1);
         node.peer().command(new SessionCommand.Record(head.toBody()));
-        return ahead(1_000_000 * node.look(LivePeer::writtenMillis));
+        return ahead(1_000_000
+                * node.look(peer -> Math.max(
+                        peer.chain().head().timeMillis(),
+                        1_000 * ProtocolV3.ledger(peer).orElseThrow().nowSeconds())));
     }
 
     @Test
@@ -135,7 +139,7 @@ class WrongClockTest {
     void aJournalIsNotCompactedByAClockThatNobodyHasConfirmed() throws Exception {
         NodeFolder folder = member();
         RunningNode node = ready(folder);
-        node.peer().trust(nodes.get(0).peerId(), 5_000_000);
+        node.command(new PeerCommand.Trust(nodes.get(0).peerId(), 5_000_000).toInput());
         write(node);
         node.close();
         start(folder, NodeConfig.read(folder.config()).with(ConfigKey.JOURNAL_BYTES, 100L), clock.move(YEAR))

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.omerta.node.transfer.Inbox;
 import io.omerta.node.transfer.Outbox;
-import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package io.omerta.node.mesh;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.util.Collections;

@@ -3,7 +3,6 @@ package io.omerta.node.mesh;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.omerta.node.noise.AeadKey;
-import io.omerta.protocol.gossip.TokenBucket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

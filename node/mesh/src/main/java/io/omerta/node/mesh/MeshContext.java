@@ -7,7 +7,6 @@ import io.omerta.node.transfer.UploadLimit;
 import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.gossip.TokenBucket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -21,7 +21,7 @@ final class RelayClient {
     private static final long BACKOFF_MAX = 600 * SECOND;
     private static final long ANSWER = 2 * SECOND;
 
-    /** How often a relay is asked whether it still relays: older versions do not say when they are turned off. */
+    /** How often a relay is asked whether it still relays, since the word that it was turned off can be lost. */
     private static final long CONFIRMATION = 600 * SECOND;
 
     /** A peer that may relay for this node. */
@@ -99,7 +99,7 @@ final class RelayClient {
         }
     }
 
-    /** Older versions relay only if they are public. Their NAT detection may end within seconds, or never. */
+    /** A relay that is not reachable may become so within seconds, or never. */
     private static long backoff(Helper helper, long now) {
         helper.unreachableSince = Math.min(helper.unreachableSince, now);
         return Math.max(ASK_AGAIN, Math.min(BACKOFF_MAX, (now - helper.unreachableSince) / 2));

@@ -28,19 +28,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The versioned interface for programs (docs/local-api.md). It adds what the command line does in its own process. */
 final class LocalApi {
-    /**
-     * How far the node has started.
-     *
-     * @param obstacle why no VM can be rented or used yet, or an empty text
-     * @param isReady whether the node has met its network, or has VMs of its own to rent
-     */
-    record Readiness(Supplier<String> obstacle, BooleanSupplier isReady) {}
 
     private static final long STATUS_MILLIS = 1_000;
 
@@ -48,7 +39,6 @@ final class LocalApi {
     private final Jobs jobs;
     private final SwarmCommands swarms;
     private final Routes commands;
-    private final Readiness readiness;
     private final RentedMachines machines;
     private final Path nodeFolder;
     private final Map<String, Pool> pools = new ConcurrentHashMap<>();
@@ -57,15 +47,8 @@ final class LocalApi {
      * @param socket in a subfolder of the node's folder
      * @param commands the other requests about VMs
      */
-    LocalApi(
-            Path socket,
-            ConsumerService consumer,
-            Jobs jobs,
-            SwarmCommands swarms,
-            Routes commands,
-            Readiness readiness) {
+    LocalApi(Path socket, ConsumerService consumer, Jobs jobs, SwarmCommands swarms, Routes commands) {
         this.swarms = swarms;
-        this.readiness = readiness;
         this.consumer = consumer;
         this.jobs = jobs;
         this.commands = commands;
@@ -83,17 +66,10 @@ final class LocalApi {
                 .prompt(JobRequests.ScalePool.class, this::scale);
         return new Routes()
                 .prompt(VmRequests.Version.class, request -> object().put("api", Commands.VERSION)
-                        .put("ready", readiness.isReady().getAsBoolean()))
+                        .put("ready", true))
                 .prompt(VmRequests.Images.class, request -> images())
                 .and(swarms.routes(new JobInputs(nodeFolder)))
-                .and(onVms, this::requireReady);
-    }
-
-    private void requireReady() {
-        String obstacle = readiness.obstacle().get();
-        if (!obstacle.isEmpty()) {
-            throw new RentException(obstacle);
-        }
+                .and(onVms);
     }
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {

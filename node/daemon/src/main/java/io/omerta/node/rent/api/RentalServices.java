@@ -22,7 +22,7 @@ import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.offer.Questions;
-import io.omerta.node.rent.payment.Payments;
+import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.Hosting;
 import io.omerta.node.rent.provider.LockAdmission;
@@ -32,7 +32,6 @@ import io.omerta.node.swarm.Preference;
 import io.omerta.node.tunnel.Traffic;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.udp.UdpMesh;
-import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -133,12 +132,6 @@ public final class RentalServices implements ComputePort, AutoCloseable {
 
     private boolean isClosed;
 
-    /** Whether VMs are rented and provided. Until then only stored jobs are served. */
-    private volatile boolean isTrading;
-
-    /** Whether the peer has repeated its journal. */
-    private volatile boolean acts;
-
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable ConsumerService tenant;
     private volatile @Nullable Jobs jobs;
@@ -188,12 +181,9 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             throw new IOException("the node is stopping");
         }
         Hosting next = hosting(Kind.QEMU, architecture);
-        next.takeOnlyLeases();
         if (served != null && self != null) {
             next.belongTo(self, served::nowMillis);
-            if (acts) {
-                next.serve(served::command);
-            }
+            serve(next, served);
         }
         hosting = next;
         next.prepareImage();
@@ -244,11 +234,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
 
     /** Hears what a link tells another listener, and turns away locks that would not be served. */
     public LinkListener before(LinkListener next) {
-        return new LockAdmission(
-                next,
-                (from, session, micros, rate) -> hosting.refusesLock(from, session, micros, rate),
-                (session, micros) -> hosting.refusesAmount(session, micros),
-                setup.log()) {
+        return new LockAdmission(next, (session, micros) -> hosting.refusesAmount(session, micros), setup.log()) {
             @Override
             public void joined(PeerId peer) {
                 tunnels.connected(peer, true);
@@ -270,50 +256,20 @@ public final class RentalServices implements ComputePort, AutoCloseable {
 
     /** Begins, when the peer has repeated its journal and the mesh is open. */
     public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own) throws IOException {
-        hosting.serve(peer::command);
-        acts = true;
-        open(opened, peer, own, true);
+        serve(hosting, peer);
+        ConsumerService mine = openConsumer(opened, peer, own);
+        opened.onTunnel(tunnels::received);
+        opened.onRequest(new Questions(this::answered, answering));
+        var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+        openDesk(mine);
     }
 
-    /**
-     * Opens the local API while the peer still waits for its neighbours: jobs can be submitted, listed and fetched. Free leases need no
-     * peer either, but wait for it while a paid rental may still run.
-     *
-     * @param isCopy whether another node may be running with the same identity, so that no VM may be touched
-     */
-    public synchronized void serveEarly(UdpMesh opened, LivePeer peer, PeerId own, boolean isCopy) throws IOException {
-        if (!acts) {
-            hosting.takeOnlyLeases();
-            open(opened, peer, own, !isCopy);
+    private static void serve(Hosting provider, LivePeer peer) {
+        if (peer.terms().awaitsBase()) {
+            provider.takeOnlyLeases();
         }
-    }
-
-    private void open(UdpMesh opened, LivePeer peer, PeerId own, boolean mayTrade) throws IOException {
-        if (isClosed) {
-            return;
-        }
-        ConsumerService known = tenant;
-        ConsumerService mine = known != null ? known : openConsumer(opened, peer, own);
-        mine.rentals().knowSessions(acts);
-        if (!isTrading && mayTrade && !mine.rentals().hasUnknownRentals()) {
-            opened.onTunnel(tunnels::received);
-            opened.onRequest(new Questions(this::answered, answering));
-            isTrading = true;
-            var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
-            unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
-        }
-        if (known == null) {
-            openDesk(mine, peer);
-        }
-    }
-
-    /** Why no VM can be rented or used yet, or an empty text. */
-    private String notReady(LivePeer peer) {
-        return isTrading
-                ? ""
-                : "the node is not ready yet to use VMs: "
-                        + peer.listening().map(ChainRecovery.State::meaning).orElse("it is starting")
-                        + "; \"omerta node status\" says what it waits for";
+        provider.serve(peer::command);
     }
 
     private ConsumerService openConsumer(UdpMesh opened, LivePeer peer, PeerId own) throws IOException {
@@ -326,7 +282,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         ConsumerService mine = new ConsumerService(
                 new ConsumerService.Ports(
                         own,
-                        Payments.of(peer, setup.connected()),
+                        new MeteredPayment(peer, setup.connected()),
                         this::ask,
                         () -> Stream.concat(setup.neighbours().get().stream(), Stream.of(own))
                                 .toList(),
@@ -348,11 +304,11 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         return setup.folder().resolve("swarms");
     }
 
-    private void openDesk(ConsumerService mine, LivePeer peer) throws IOException {
+    private void openDesk(ConsumerService mine) throws IOException {
         OwnerServer forOwner = Objects.requireNonNull(desk, "answerOn comes first");
         Path socket = forOwner.file();
         forOwner.expectRoutes(); // the jobs reach their VMs through it as soon as they are open
-        JobFleets fleets = new JobFleets(mine, socket, setup.members(), () -> notReady(peer));
+        JobFleets fleets = new JobFleets(mine, socket, setup.members());
         Jobs ofOwner = Jobs.open(swarms(), fleets, mine.providerRecords(), setup.log());
         jobs = ofOwner;
         forOwner.add(new LocalApi(
@@ -367,9 +323,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                                         setup.members(),
                                         this::troubles,
                                         setup.pause())
-                                .routes(),
-                        new LocalApi.Readiness(
-                                () -> notReady(peer), () -> acts || (isTrading && hosting.providerService() != null)))
+                                .routes())
                 .routes());
     }
 

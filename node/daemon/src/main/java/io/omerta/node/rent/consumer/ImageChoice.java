@@ -90,7 +90,7 @@ public final class ImageChoice {
         }
     }
 
-    /** Empty if it refuses, as older programs do. */
+    /** Empty if it refuses. */
     private Optional<Image> providersImage(PeerId provider, ProgressListener say) throws IOException {
         for (int second = 0; second < BUILD_SECONDS_MAX; second++) {
             Optional<Note> reply;

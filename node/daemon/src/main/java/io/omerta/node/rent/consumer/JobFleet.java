@@ -166,8 +166,7 @@ public final class JobFleet implements Fleet {
 
     private List<Rented> rented() {
         return tenant.rentals().list().stream()
-                .filter(rented -> rented.network().equals(wish.network())
-                        && tenant.rentals().isFollowed(rented))
+                .filter(rented -> rented.network().equals(wish.network()))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import io.omerta.node.swarm.JobOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The market for a node's jobs, with the reasons why it has nothing for one. */
@@ -17,14 +16,11 @@ public final class JobFleets implements Fleets {
     private final ConsumerService tenant;
     private final Path socket;
     private final Members members;
-    private final Supplier<String> obstacle;
 
-    /** @param obstacle see {@link Fleets#obstacle} */
-    public JobFleets(ConsumerService tenant, Path socket, Members members, Supplier<String> obstacle) {
+    public JobFleets(ConsumerService tenant, Path socket, Members members) {
         this.tenant = tenant;
         this.socket = socket;
         this.members = members;
-        this.obstacle = obstacle;
     }
 
     @Override
@@ -75,11 +71,6 @@ public final class JobFleets implements Fleets {
         return members.isExpelled(id)
                 ? "was expelled from the network, and only the steward can admit it again"
                 : "is not connected, so its owner may have to start it";
-    }
-
-    @Override
-    public String obstacle() {
-        return obstacle.get();
     }
 
     @Override

@@ -39,6 +39,7 @@ final class OfferSurvey {
     private static CompletableFuture<Optional<Offer>> ask(
             ConsumerService.Ports ports, PeerId peer, Consumer<String> refused) {
         long began = System.nanoTime();
+        // Without these two fields, a provider of release 0.5 offers neither free leases nor arm64.
         return ports.asking()
                 .ask(
                         peer,
@@ -55,9 +56,6 @@ final class OfferSurvey {
                 })
                 .thenApply(answer -> answer.filter(note -> note.about().equals("offer"))
                         .filter(note -> note.truth("lease") == (note.number("micros_per_hour") == 0))
-                        .map(note -> ports.payment().canRenew() || note.truth("lease")
-                                ? note
-                                : note.with("renews", Value.Bool.FALSE))
                         .map(note -> Offer.of(peer, note, (System.nanoTime() - began) / 1e6)))
                 .exceptionally(silent -> Optional.empty());
     }

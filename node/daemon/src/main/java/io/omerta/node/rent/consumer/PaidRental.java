@@ -294,9 +294,6 @@ final class PaidRental implements Rental {
         if (stage(current) != Stage.RUNNING) {
             throw new RentException("the VM " + rented.id() + " does not run; \"omerta machine list\" shows its state");
         }
-        if (payment.metering(current.session()).isEmpty()) {
-            throw new RentException("a session of protocol v1 cannot be renewed; rent another VM");
-        }
         if (seconds == 0 && current.isLast()) {
             throw new RentException("all the time of the VM " + rented.id()
                     + " is locked already; add more with --time, such as --time 2h");
@@ -424,7 +421,6 @@ final class PaidRental implements Rental {
                     nowMillis + seconds * 1_000,
                     seconds >= wanted);
             state.save();
-            payment.renews(asked.session(), state.current.session());
             payment.begin(new Payment.Purchase(
                     asked.session(),
                     asked.salt(),

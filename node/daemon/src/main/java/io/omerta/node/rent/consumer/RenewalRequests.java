@@ -56,9 +56,6 @@ final class RenewalRequests {
         Note note = reply.orElseThrow(
                 () -> new RentException(ConsumerService.SILENT + "; \"omerta node peers\" shows who is connected"));
         String instead = "; copy your data with \"omerta machine copy\" and rent another VM";
-        if (!note.about().equals(Offer.RENEWAL)) {
-            throw new RentException("the provider runs an older program, which cannot renew" + instead);
-        }
         long price = note.number("micros_per_hour");
         if (price > microsPerHourMax) {
             throw new RentException(

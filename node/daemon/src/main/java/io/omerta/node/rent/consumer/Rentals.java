@@ -52,7 +52,6 @@ public final class Rentals {
     private final AtomicLong lookedAt = new AtomicLong(System.nanoTime());
 
     private volatile Predicate<String> remembered = network -> false;
-    private volatile boolean knowsSessions = true;
 
     Rentals(ConsumerService.Ports ports, Path folder, SshKey key, RentalRatings ratings, Consumer<String> warn)
             throws IOException {
@@ -93,20 +92,6 @@ public final class Rentals {
 
     PrivateNetworks networks() {
         return networks;
-    }
-
-    /** While the peer has not repeated its journal, only it knows the state of paid rentals, and they are left alone. */
-    public void knowSessions(boolean hasRepeatedJournal) {
-        knowsSessions = hasRepeatedJournal;
-    }
-
-    boolean isFollowed(Rented rented) {
-        return knowsSessions || rented.microsPerHour() == 0;
-    }
-
-    /** Whether a paid rental may still run, which only the peer can tell. */
-    public boolean hasUnknownRentals() {
-        return tenancies.values().stream().anyMatch(tenancy -> !isFollowed(tenancy.rented));
     }
 
     /** Lets a machine outlast the connection to which it was lent, and this life of the node; one that was given back stays so. */
@@ -358,9 +343,6 @@ public final class Rentals {
         long nanos = System.nanoTime();
         boolean hasStoodStill = nanos - lookedAt.getAndSet(nanos) > Tenancy.OVERDUE_NANOS;
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
-            if (!isFollowed(tenancy.rented)) {
-                continue;
-            }
             Payment.Stage stage = standing(tenancy.rented).stage();
             if (hasStoodStill || stage.compareTo(Payment.Stage.RUNNING) < 0 || isPaused(tenancy.rented)) {
                 tenancy.excuse();
@@ -387,9 +369,6 @@ public final class Rentals {
         }
         for (Rental rental : List.copyOf(known.values())) {
             Rented rented = rental.rented();
-            if (!isFollowed(rented)) {
-                continue;
-            }
             if (isOld(rented, nowMillis) && !isRemembered(rented)) {
                 deleteQuietly(rented);
             } else {

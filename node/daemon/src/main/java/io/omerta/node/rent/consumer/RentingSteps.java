@@ -288,7 +288,7 @@ public final class RentingSteps {
         }
     }
 
-    /** A lock needs this node's witnesses too, so its failure counts only if the provider has not answered at all. */
+    /** A lock can fail for lack of money, so its failure counts only if the provider has not answered at all. */
     private void failed(Rented rented, RentException why) {
         ProviderRecords records = tenant.providerRecords();
         boolean isUnanswered =
@@ -424,8 +424,7 @@ public final class RentingSteps {
 
     private String waitingFor(Rented rented, Payment.Stage wanted) {
         if (wanted == Payment.Stage.LOCKED) {
-            return "waiting up to ten minutes for this node's witnesses and the provider to sign the lock;"
-                    + " \"omerta node wallet\" shows who is missing";
+            return "waiting up to ten minutes for the provider to take the lock";
         }
         boolean isStranger = ports.payment()
                 .metering(rented.session())

@@ -16,7 +16,6 @@ public final class UsedVms {
     /** Without those that never ran. */
     public static List<RentalRecord> of(Rentals rentals, long nowMillis) {
         return rentals.list().stream()
-                .filter(rentals::isFollowed)
                 .flatMap(rented -> describe(rentals.rental(rented), nowMillis).stream())
                 .toList();
     }

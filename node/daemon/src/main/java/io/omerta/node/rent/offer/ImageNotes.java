@@ -56,7 +56,7 @@ public final class ImageNotes {
         return parts;
     }
 
-    /** Older programs name none, and know only amd64. */
+    /** amd64 unless the note names another. */
     static Architecture architecture(Note note) {
         return note.text("architecture").isEmpty() ? Architecture.AMD64 : Architecture.parse(note.text("architecture"));
     }

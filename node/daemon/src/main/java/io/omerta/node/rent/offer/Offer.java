@@ -18,7 +18,7 @@ import java.util.LongSummaryStatistics;
  *
  * @param free machines that are not taken
  * @param networks whether its machines can have a place in a private network
- * @param cloudImages whether its program knows them
+ * @param cloudImages whether it runs them
  * @param confined whether the machine's program is kept from everything else on the provider's computer
  * @param renews whether a VM can go on beyond {@code hours}, in further sessions
  * @param microsPerHour the price of the largest VM
@@ -54,7 +54,7 @@ public record Offer(
     /** More than any VM may take to boot. */
     public static final long BOOT_MILLIS = 600_000;
 
-    /** What all answers about a renewal are about, refusals too. An older program's refusal lacks it. */
+    /** What all answers about a renewal are about, refusals too.  */
     public static final String RENEWAL = "renewal";
 
     private static final long SESSION_HOURS_MAX = 24;

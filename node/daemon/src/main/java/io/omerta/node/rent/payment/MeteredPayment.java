@@ -2,18 +2,16 @@ package io.omerta.node.rent.payment;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
-import io.omerta.node.peer.StartCheck;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.node.rent.payment.Payment.Standing;
 import io.omerta.node.swarm.Fleet;
-import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -37,11 +35,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Pays as the second version of the transactions does: money is set aside, and the consumer signs every ten seconds what it owes. */
+/** Pays by the meter: money is set aside, and the consumer signs every ten seconds what it owes. */
 public final class MeteredPayment implements Payment, SessionBook.Listener {
     private static final String CONSUMER = "Consumer";
     private static final String LOCK = ShippedTransactions.MONEY_LOCK.id();
     private static final String SESSION = ShippedTransactions.METERING.id();
+    private static final String CLOSING = ShippedTransactions.CLOSING_V3.id();
     private static final long HOUR_MILLIS = 3_600_000;
 
     public static final String NO_MONEY = "the account cannot spend so much";
@@ -72,31 +71,22 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private final LivePeer peer;
     private final Predicate<PeerId> connected;
-    private final Advice advice;
-    private final String closingId;
     private final LockQueue locks = new LockQueue(this::neverBegan);
     private final Set<Hash> refused = ConcurrentHashMap.newKeySet();
 
     /** What has last held up each session that has not gone on since. */
     private final Map<Hash, HoldUp> heldUp = new ConcurrentHashMap<>();
 
-    /** Renewals whose locks are being made. */
-    private final Set<Hash> renewals = ConcurrentHashMap.newKeySet();
-
     /** @param connected whether a peer can be reached */
     public MeteredPayment(LivePeer peer, Predicate<PeerId> connected) {
         this.peer = peer;
         this.connected = connected;
-        this.advice = Advice.of(peer.terms());
-        this.closingId = peer.terms().closing().id();
         peer.book().listen(this);
     }
 
     @Override
     public Optional<String> conflict(PeerId provider) {
-        return peer.book().knowsVersion1Alone(provider)
-                ? Optional.of("the provider's program knows only sessions of protocol v1; it has to be upgraded")
-                : peer.book().conflict(provider);
+        return peer.book().conflict(provider);
     }
 
     @Override
@@ -126,7 +116,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
     private List<PeerId> meters(PeerId provider) {
-        List<PeerId> believed = ofMoney(PeerLedger::meters).orElse(List.of()).stream()
+        List<PeerId> believed = look(own -> ProtocolV3.ledger(own).orElseThrow().meters()).stream()
                 .filter(meter -> !meter.equals(provider))
                 .sorted(Comparator.comparing(meter -> !connected.test(meter)))
                 .limit(MoneyLock.CABAL)
@@ -136,31 +126,29 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public String obstacle() {
-        return StartCheck.await(peer)
-                .map(state -> "this node cannot pay yet: " + state.meaning())
-                .or(() -> ofMoney(advice::obstacle))
-                .orElse("");
+        return peer.terms().awaitsBase()
+                ? "this node pays nothing until it has its network's base; \"omerta node status\" says for whom it waits"
+                : "";
     }
 
     @Override
     public Optional<String> shortfall(long amountMicros) {
-        return look(own -> advice.shortfall(own, amountMicros, peer.nowMillis() / 1_000))
-                .map(why -> NO_MONEY + ": " + why);
+        return look(own -> Advice.shortfall(own, amountMicros)).map(why -> NO_MONEY + ": " + why);
     }
 
     @Override
     public String unconfirmed() {
-        return look(advice::missingFunds);
+        return look(Advice::missingFunds);
     }
 
     @Override
     public long firmMillis() {
-        return advice.firmMillis();
+        return Advice.FIRM_MILLIS;
     }
 
     @Override
     public String notFirmSoon(Hash session) {
-        return advice.notFirmSoon(holdUp(session));
+        return Advice.notFirmSoon(holdUp(session));
     }
 
     @Override
@@ -173,15 +161,11 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 ? beginsLater(metering)
                 : new Metering(metering).isPaused();
         Optional<HoldUp> why = standsStill && metering.variable("lock_hash") instanceof Hash lock
-                ? look(own -> advice.holdUp(own, lock, connected))
+                ? look(own -> Advice.holdUp(own, lock, connected))
                 : Optional.empty();
         heldUp.keySet().removeIf(forgotten -> machine(SESSION, forgotten) == null);
         heldUp.compute(session, (same, former) -> why.orElse(null));
         return why;
-    }
-
-    private <T> Optional<T> ofMoney(Function<PeerLedger, T> question) {
-        return look(own -> own.money().map(question));
     }
 
     private <T> T look(Function<Peer, T> question) {
@@ -205,7 +189,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         }
     }
 
-    /** A machine that begins in two hours is not waited for: nobody who asks for one expects that. A renewal is. */
     @Override
     public void moved(SessionKey session, Configuration machine) {
         if (session.transaction().equals(LOCK)
@@ -213,17 +196,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 && !machine.state().initial()
                 && !LOCKING.contains(machine.state().name())) {
             locks.done(session.session());
-            if (machine.state().terminal()) {
-                renewals.remove(session.session());
-            }
-        }
-        if (session.transaction().equals(SESSION)
-                && session.role().equals(CONSUMER)
-                && machine.state().name().equals(AWAITING_MACHINE)
-                && beginsLater(machine)
-                && !advice.tooLate().isEmpty()
-                && !renewals.contains(session.session())) {
-            peer.command(new SessionCommand.Trigger(session, "stop", List.of(new Value.EnumMember("NO_MACHINE"))));
         }
     }
 
@@ -234,7 +206,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     @Override
     public Standing standing(Hash session) {
         Configuration metering = machine(SESSION, session);
-        Configuration closing = machine(closingId, session);
+        Configuration closing = machine(CLOSING, session);
         if (closing != null && !closing.state().initial()) {
             boolean over = closing.state().terminal();
             return new Standing(
@@ -262,9 +234,9 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private String explained(String reason) {
         return reason.equals(NO_MONEY)
-                ? reason + ". A rental locks the price of all its time, and what it does not use is free "
-                        + advice.refund() + ": ask for less time, or see what is free, with \"omerta node wallet\""
-                : WalletText.failure(reason);
+                ? reason
+                        + ". A rental locks the price of all its time, and what it does not use is free at its end: ask for less time, or see what is free, with \"omerta node wallet\""
+                : reason;
     }
 
     @Override
@@ -279,15 +251,8 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     }
 
     @Override
-    public boolean canRenew() {
-        return true;
-    }
-
-    @Override
     public boolean knows(Hash session) {
-        return machine(LOCK, session) != null
-                || machine(SESSION, session) != null
-                || machine(closingId, session) != null;
+        return machine(LOCK, session) != null || machine(SESSION, session) != null || machine(CLOSING, session) != null;
     }
 
     @Override
@@ -307,9 +272,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     @Override
     public void renews(Hash next, Hash current) {
         Stage stage = standing(next).stage();
-        if (stage == Stage.LOCKING) {
-            renewals.add(next);
-        } else if (stage.compareTo(Stage.RUNNING) <= 0) {
+        if (stage == Stage.LOCKED || stage == Stage.RUNNING) {
             metering(current).ifPresent(before -> command(before.continuedBy(next)));
         }
     }
@@ -323,11 +286,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         if (held != null && (reason.name().equals("UNPAID") || reason.name().equals("NO_MACHINE"))) {
             return held.text();
         }
-        return reason.name().equals("NO_MACHINE")
-                        && beginsLater(metering)
-                        && !advice.tooLate().isEmpty()
-                ? advice.tooLate()
-                : REASONS.getOrDefault(reason.name(), "");
+        return REASONS.getOrDefault(reason.name(), "");
     }
 
     private @Nullable Configuration machine(String transaction, Hash session) {

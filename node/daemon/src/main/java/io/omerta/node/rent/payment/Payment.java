@@ -99,7 +99,7 @@ public interface Payment {
      * What a provider has signed of a machine.
      *
      * @param key with which it answers
-     * @param madeOf see {@link io.omerta.node.machine.Image#digest}; zeros from earlier programs
+     * @param madeOf see {@link io.omerta.node.machine.Image#digest}; zeros for a bare process
      */
     record Made(PeerId key, ByteString madeOf) {
         public boolean contradicts(ByteString ordered) {
@@ -107,14 +107,9 @@ public interface Payment {
         }
     }
 
-    /** Nothing before the machine runs, nor where witnesses ask the machine themselves. */
+    /** Nothing before the machine runs. */
     default Optional<Made> made(Hash session) {
         return Optional.empty();
-    }
-
-    /** Whether a rental can go on in another session; protocol v1 cannot do that. */
-    default boolean canRenew() {
-        return false;
     }
 
     /** Whether the journal has anything of a session. */
@@ -122,14 +117,13 @@ public interface Payment {
         return true;
     }
 
-    /** The metering of a session of protocol v2, once its lock is made. */
+    /** The metering of a session, once its lock is made. */
     default Optional<Metering> metering(Hash session) {
         return Optional.empty();
     }
 
     /**
-     * Says that a session renews another one. Before its lock is made, this lets it wait for a provider that starts late. Afterwards
-     * it also passes on how long the rental has run.
+     * Says that a session whose lock is made renews another one, and passes on how long the rental has run.
      */
     default void renews(Hash next, Hash current) {}
 
@@ -146,7 +140,7 @@ public interface Payment {
      *
      * @param limitMicros most that it may cost in all
      * @param untilMillis until when, since 1970
-     * @return how far that has come; it may be called again to learn more. Where witnesses watch a machine, there is nothing to do
+     * @return how far that has come; it may be called again to learn more
      */
     default Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
         return Fleet.Leave.GOES_ON;

@@ -13,12 +13,11 @@ public final class ProviderFaults {
 
     static final String LEFT = "the provider has ended the session";
     static final String UNSERVED = "the VM could not be reached, or its provider counts more time than it was seen";
-    static final String UNWITNESSED = "the witnesses could not see that the VM is reached";
 
     private ProviderFaults() {}
 
     /** @param problem of a {@link Payment.Standing}, to which a rental may have appended details */
     public static boolean include(String problem) {
-        return Stream.of(UNREACHABLE, LEFT, UNSERVED, UNWITNESSED).anyMatch(problem::startsWith);
+        return Stream.of(UNREACHABLE, LEFT, UNSERVED).anyMatch(problem::startsWith);
     }
 }

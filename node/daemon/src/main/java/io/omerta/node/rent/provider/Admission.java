@@ -15,16 +15,12 @@ import io.omerta.protocol.wire.Value;
 
 /** What a provider can offer beside its reservations, and whether a request fits that. Guarded by its {@link ProviderService}. */
 record Admission(QemuCheck check, Capacity capacity, ImageStore images, Promises promises) {
-    /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
-    Note offer(PeerId from, Note question, OfferTerms offered, long free, QemuMachines.Speed known) {
+    Note offer(PeerId from, OfferTerms offered, long free, QemuMachines.Speed known) {
         if (!offered.excludes(from).isEmpty()) {
             return Note.refusal(offered.excludes(from));
         }
         boolean isAmd64 = check.architecture() == Architecture.AMD64;
-        if (!isAmd64 && !question.truth("architectures")) {
-            return Note.refusal("it runs only " + check.architecture().word());
-        }
-        boolean isFree = question.truth("leases") && offered.isFreeFor(from);
+        boolean isFree = offered.isFreeFor(from);
 
         MachineSize largest = capacity.without(images, promises.promised()).stock(offered.size(), promises.promised());
         return Note.about("offer")

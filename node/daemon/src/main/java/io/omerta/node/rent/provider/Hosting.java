@@ -99,7 +99,7 @@ public final class Hosting implements AutoCloseable {
         }
     }
 
-    /** Refuses paid reservations until {@link #serve}. */
+    /** Refuses paid reservations from now on. */
     public void takeOnlyLeases() {
         takesOnlyLeases = true;
     }
@@ -108,13 +108,11 @@ public final class Hosting implements AutoCloseable {
         if (rentals != null) {
             rentals.serve(peer);
         }
-        takesOnlyLeases = false;
     }
 
     /** To be called every second. */
     public void look() {
         if (providerService != null && rentals != null) {
-            providerService.paidOut().forEach(rentals::end);
             providerService.endLeases();
             providerService.sharePlaces();
             providerService.fitInputs();
@@ -179,33 +177,16 @@ public final class Hosting implements AutoCloseable {
             }
         }
         if (takesOnlyLeases && question.number("micros_per_hour") > 0) {
-            return Note.refusal("it is starting").encode();
+            return Note.refusal("it lends only for free until it has its network's base")
+                    .encode();
         }
         Note answer = providerService == null ? null : providerService.answer(from, question);
         return (answer == null ? Note.refusal("it rents out no VMs") : answer).encode();
     }
 
-    public String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
-        if (rentals == null) {
-            return "this node rents out no VMs";
-        }
-        if (microsPerHour == 0) {
-            return "it pays nothing";
-        }
-        return providerService == null
-                ? refusesProcess(from, session)
-                : providerService.refusesLock(from, session, amountMicros, microsPerHour);
-    }
-
     /** Processes are not reserved, so the offer has not been checked yet. */
-    private String refusesProcess(PeerId consumer, Hash session) {
-        if (!offered.get().serves(consumer)) {
-            return "machines.consumers does not name it";
-        }
-        if (offered.get().microsPerHour() == 0) {
-            return "a price of 0 needs machines.kind qemu";
-        }
-        return processes.hasRoom(session) ? "" : "all VMs are taken";
+    private boolean hasProcessFor(PeerId consumer, Hash session) {
+        return offered.get().serves(consumer) && offered.get().microsPerHour() > 0 && processes.hasRoom(session);
     }
 
     public String refusesAmount(Hash session, long amountMicros) {
@@ -241,7 +222,7 @@ public final class Hosting implements AutoCloseable {
     public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
         return rentals != null
                 && (providerService == null
-                        ? refusesProcess(consumer, session).isEmpty()
+                        ? hasProcessFor(consumer, session)
                         : providerService.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
     }
 

@@ -17,43 +17,35 @@ import java.util.function.Consumer;
 
 /**
  * Turns away the first message of a lock that this node would not serve, so that nobody's money is bound for a machine that
- * never comes. The first version of the transactions has no question for that, and the second none about the amount; who asks,
+ * never comes. The transactions have no question about the amount; who asks,
  * waits for half a minute at most.
  */
 public class LockAdmission implements LinkListener {
-    /** Says why a lock is refused, or gives an empty text. */
-    public interface Rule {
-        String refusal(PeerId from, Hash session, long amountMicros, long microsPerHour);
-    }
 
-    /** The same for a lock of the second version, whose price the provider names itself. */
+    /** Says why a lock is refused, or gives an empty text. */
     public interface AmountRule {
         String refusal(Hash session, long amountMicros);
     }
 
-    private static final String INTENT = "LOCK_INTENT";
     private static final String REQUEST = "LOCK_REQUEST";
-    private static final byte[] INTENT_BYTES = INTENT.getBytes(StandardCharsets.US_ASCII);
     private static final byte[] REQUEST_BYTES = REQUEST.getBytes(StandardCharsets.US_ASCII);
 
     /** Within the header, which every message begins with. */
     private static final int SEARCHED_BYTES = 160;
 
     private final LinkListener next;
-    private final Rule rule;
     private final AmountRule amountRule;
     private final Consumer<String> log;
 
-    public LockAdmission(LinkListener next, Rule rule, AmountRule amountRule, Consumer<String> log) {
+    public LockAdmission(LinkListener next, AmountRule amountRule, Consumer<String> log) {
         this.next = next;
-        this.rule = rule;
         this.amountRule = amountRule;
         this.log = log;
     }
 
     @Override
     public void received(PeerId from, byte[] message) {
-        String refusal = mayBe(INTENT_BYTES, message) || mayBe(REQUEST_BYTES, message) ? refusal(from, message) : "";
+        String refusal = mayBe(REQUEST_BYTES, message) ? refusal(message) : "";
         if (refusal.isEmpty()) {
             next.received(from, message);
         } else {
@@ -71,7 +63,7 @@ public class LockAdmission implements LinkListener {
         return false;
     }
 
-    private String refusal(PeerId from, byte[] message) {
+    private String refusal(byte[] message) {
         Envelope envelope = Frame.envelope(message);
         if (envelope == null
                 || !(new CanonicalDecoder().decode(envelope.body()) instanceof Decoded.Accepted accepted)
@@ -79,13 +71,8 @@ public class LockAdmission implements LinkListener {
                 || !(lock.get("amount") instanceof Value.Int amount)) {
             return "";
         }
-        Hash session = envelope.header().session();
-        if (is(envelope, ShippedTransactions.MONEY_LOCK.id(), REQUEST)) {
-            return amountRule.refusal(session, amount.value());
-        }
-        return is(envelope, ShippedTransactions.ESCROW_LOCK.id(), INTENT)
-                        && lock.get("hourly_rate") instanceof Value.Int rate
-                ? rule.refusal(from, session, amount.value(), rate.value())
+        return is(envelope, ShippedTransactions.MONEY_LOCK.id(), REQUEST)
+                ? amountRule.refusal(envelope.header().session(), amount.value())
                 : "";
     }
 

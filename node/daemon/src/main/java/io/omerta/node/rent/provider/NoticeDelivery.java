@@ -65,7 +65,7 @@ final class NoticeDelivery {
         }
     }
 
-    /** Whether the consumer knows no notice, or has not answered in time. */
+    /** Whether the consumer has refused the notice, or has not answered in time. */
     boolean isInVain(long nowMillis) {
         return isRefused || (!isHeard && nowMillis - givenMillis >= SILENT_MILLIS);
     }

@@ -33,9 +33,6 @@ final class Promise {
 
     InputCache.@Nullable Request inputs;
 
-    long paidSeconds;
-    long runningSince;
-
     /** There is a machine for it, or was; that it is remembered takes no place. */
     boolean used;
 

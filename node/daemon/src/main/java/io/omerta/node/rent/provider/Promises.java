@@ -74,21 +74,6 @@ final class Promises {
         return promise != null && promise.order.consumer().equals(consumer) ? promise : null;
     }
 
-    /** The sessions of version 1 whose machines have run for as long as was paid for. */
-    List<Hash> paidOut() {
-        long now = System.nanoTime();
-        List<Hash> over = new ArrayList<>();
-        promises.forEach((session, promise) -> {
-            if (promise.paidSeconds > 0 && rentals != null && rentals.isRunning(session)) {
-                promise.runningSince = promise.runningSince == 0 ? now : promise.runningSince;
-                if (now - promise.runningSince > promise.paidSeconds * 1_000_000_000) {
-                    over.add(session);
-                }
-            }
-        });
-        return over;
-    }
-
     List<HostedVm> hosted() {
         forgetOld();
         List<Hash> present = present();

@@ -17,8 +17,6 @@ import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.offer.QueuePlace;
-import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -47,7 +45,6 @@ public final class ProviderService implements AutoCloseable {
     private static final long BEYOND_HOURS_MILLIS = Offer.BOOT_MILLIS + 120_000;
 
     private static final String TOO_SHORT = "it pays for less than a minute";
-    private static final long HOUR_SECONDS = 3_600;
 
     /** Gives what machines wrote to their consoles last. */
     @FunctionalInterface
@@ -121,7 +118,7 @@ public final class ProviderService implements AutoCloseable {
     /** Answers a question of a peer; null if it is none of a consumer. */
     public @Nullable Note answer(PeerId from, Note question) throws IOException {
         return switch (question.about()) {
-            case "offers" -> offer(from, question);
+            case "offers" -> offer(from);
             case "lease" -> lease(from, question);
             case "reserve" -> reserve(from, question);
             case "renew", "renewal_state" -> renewal(from, question);
@@ -137,9 +134,9 @@ public final class ProviderService implements AutoCloseable {
         return Objects.equals(consumer, owner) ? terms.get().forOwner() : terms.get();
     }
 
-    private synchronized Note offer(PeerId from, Note question) {
+    private synchronized Note offer(PeerId from) {
         OfferTerms offered = termsFor(from);
-        return admission.offer(from, question, offered, places.free(from, offered, nowMillis.getAsLong()), speed.get());
+        return admission.offer(from, offered, places.free(from, offered, nowMillis.getAsLong()), speed.get());
     }
 
     private synchronized Note enqueue(PeerId from, Note question) {
@@ -397,30 +394,6 @@ public final class ProviderService implements AutoCloseable {
         return mine.console(session);
     }
 
-    /**
-     * Whether a lock may be made: it is for what was promised, at least at the price.
-     *
-     * @return why not, or an empty text
-     */
-    public synchronized String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
-        Promise promise = promises.promise(session, from);
-        if (promise == null || promise.microsPerHour == 0) {
-            return "no VM is reserved for it";
-        }
-        if (microsPerHour < promise.microsPerHour) {
-            return "the price is " + Amount.text(promise.microsPerHour) + " credits an hour, not "
-                    + Amount.text(microsPerHour);
-        }
-        if (microsPerHour > MoneyTerms.RATE_MAX) {
-            return "nobody pays so much";
-        }
-        if (amountMicros < Credits.price(microsPerHour, Offer.SECONDS_MIN)) {
-            return TOO_SHORT;
-        }
-        promise.paidSeconds = (long) (amountMicros / (double) microsPerHour * HOUR_SECONDS);
-        return promise.trouble;
-    }
-
     /** What was promised for a first session or a renewal. */
     private Optional<RenewalOffers.Quote> quote(Hash session) {
         promises.forgetOld();
@@ -458,11 +431,6 @@ public final class ProviderService implements AutoCloseable {
                 .filter(quote -> quote.consumer().equals(consumer))
                 .mapToLong(RenewalOffers.Quote::microsPerHour)
                 .findAny();
-    }
-
-    /** The sessions of protocol v1 whose VMs have run for as long as was paid for. */
-    public synchronized List<Hash> paidOut() {
-        return promises.paidOut();
     }
 
     public synchronized List<HostedVm> hosted() {

@@ -142,7 +142,7 @@ public final class RentalLog implements SessionBook.Listener {
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
         boolean hasTotal = session.transaction().equals(ShippedTransactions.METERING.id())
-                || ShippedTransactions.isClosing(session.transaction());
+                || session.transaction().equals(ShippedTransactions.CLOSING_V3.id());
         if (hasTotal && session.role().equals("Provider")) {
             signed(machineOf.apply(session.session()), session.session(), SessionPayment.micros(outcome.next()));
         }

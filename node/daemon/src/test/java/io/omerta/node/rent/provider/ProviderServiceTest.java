@@ -35,6 +35,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -149,7 +150,8 @@ class ProviderServiceTest {
                             mine.seenBy(landlord.order(SESSION).orElseThrow()).file(part)));
         }
         assertEquals("it knows no such session of yours", state(OTHER));
-        assertEquals("", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+        assertEquals("", landlord.refusesAmount(SESSION, 2_000_000));
+        assertEquals("", trouble(CONSUMER, SESSION));
     }
 
     @ParameterizedTest
@@ -176,13 +178,18 @@ class ProviderServiceTest {
     }
 
     @Test
-    void aLockIsOnlyForWhatWasPromised() throws IOException {
-        assertEquals("no VM is reserved for it", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
-        reserve(SESSION, 1, 3_600, 2_000_000);
-        assertEquals("no VM is reserved for it", landlord.refusesLock(OTHER, SESSION, 2_000_000, 2_000_000));
-        assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 1_999_999).startsWith("the price is 2 credits"));
-        assertEquals("it pays for less than a minute", landlord.refusesLock(CONSUMER, SESSION, 33_333, 2_000_000));
-        assertEquals("nobody pays so much", landlord.refusesLock(CONSUMER, SESSION, Long.MAX_VALUE, Long.MAX_VALUE));
+    void aLockIsOnlyForWhatWasPromised() throws Exception {
+        assertFalse(landlord.awaits(SESSION, CONSUMER, 1_000));
+        awaitImage(CONSUMER, SESSION);
+
+        assertFalse(landlord.awaits(SESSION, OTHER, 1_000));
+        assertEquals(OptionalLong.of(2_000_000), landlord.promisedPrice(SESSION, CONSUMER));
+        assertEquals("it pays for less than a minute", landlord.refusesAmount(SESSION, 33_333));
+    }
+
+    private String trouble(PeerId consumer, Hash session) throws IOException {
+        return landlord.answer(consumer, Note.about("state").with("session", session))
+                .text("trouble");
     }
 
     @Test
@@ -251,8 +258,7 @@ class ProviderServiceTest {
         while (state(CONSUMER).equals("fetching")) {
             Thread.sleep(5);
         }
-        assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000)
-                .startsWith("the cloud image has content in another file"));
+        assertTrue(trouble(CONSUMER, SESSION).startsWith("the cloud image has content in another file"));
     }
 
     private void awaitImage(PeerId from, Hash session) throws Exception {
@@ -304,12 +310,11 @@ class ProviderServiceTest {
         cached = image.parts().stream().map(Image.Part::hash).toList();
 
         reserve(OTHER, second, 1, 3_600, 2_000_000);
-        while (landlord.refusesLock(OTHER, second, 2_000_000, 2_000_000).isEmpty()) {
+        while (trouble(OTHER, second).isEmpty()) {
             Thread.sleep(5);
         }
 
-        assertEquals(
-                "the sender does not have the whole image", landlord.refusesLock(OTHER, second, 2_000_000, 2_000_000));
+        assertEquals("the sender does not have the whole image", trouble(OTHER, second));
         assertEquals(List.of(9L, 3_000_000L), stored());
         new ImageStore(folder.resolve("mine")).forgetHalfReceived();
         assertEquals(List.of(), stored());
@@ -347,9 +352,7 @@ class ProviderServiceTest {
             Thread.sleep(5);
         }
         assertEquals("failed", state(CONSUMER));
-        assertEquals(
-                "a part of the image is damaged: its hash does not match",
-                landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+        assertEquals("a part of the image is damaged: its hash does not match", trouble(CONSUMER, SESSION));
         Files.write(theirs.file(image.parts().get(0)), kernel);
         assertEquals(
                 "", reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal(), "its place is free again");
@@ -404,7 +407,7 @@ class ProviderServiceTest {
     }
 
     @Test
-    void theSizeSetsThePriceAndOlderProgramsReadThatOfTheLargestVm() throws IOException {
+    void theSizeSetsThePriceAndAnOfferNamesThatOfTheLargestVm() throws IOException {
         terms.set(new OfferTerms(
                 1,
                 new MachineSize(2, 2 * MEMORY),
@@ -436,7 +439,7 @@ class ProviderServiceTest {
     }
 
     @Test
-    void olderProgramsGetNeitherOfferNorVmOnArm64() throws IOException {
+    void aProviderOnArm64SaysSoAndRefusesOtherImages() throws IOException {
         landlord.close();
         landlord = new ProviderService(
                 terms::get,
@@ -445,7 +448,7 @@ class ProviderServiceTest {
                 (peer, question, patience) -> new CompletableFuture<>(),
                 new Capacity(2, 4 * MEMORY, () -> disk));
         landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("", 0));
-        assertFalse(offer().isPossible());
+        assertEquals(Architecture.ARM64, offer().architecture());
         assertEquals(
                 "it runs arm64, and the image is for amd64",
                 reserve(SESSION, 1, 3_600, 2_000_000).refusal());

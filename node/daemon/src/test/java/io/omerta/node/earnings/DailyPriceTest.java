@@ -1,4 +1,4 @@
-package io.omerta.node.supply;
+package io.omerta.node.earnings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -20,25 +20,19 @@ class DailyPriceTest {
     private Path folder;
 
     /** Each call is a restart. */
-    private long price(long day, long holding, long reserved) throws IOException {
+    private long price(long day, long holding) throws IOException {
         DailyPrice daily = new DailyPrice(folder.resolve("price"), warnings::add);
-        daily.update(new DailyPrice.Reading(day, holding, 160, reserved));
+        daily.update(new DailyPrice.Reading(day, holding, 160));
         return daily.price().micros(10_000);
     }
 
     @Test
     void aPriceRisesAtOnceAndFallsOnceOnEachDayOnline() throws IOException {
-        assertEquals(9_700, price(1, 0, 0));
-        assertEquals(9_700, price(1, 800, 0));
-        assertEquals(50_000, price(2, 800, 0));
-        assertEquals(48_500, price(40, 0, 0));
-        assertEquals(48_000, price(41, 768, 0));
-    }
-
-    @Test
-    void moneyThatGoesIntoAReserveLeavesNoHighPriceBehind() throws IOException {
-        assertEquals(1_010_000, price(1, 16_160, 0));
-        assertEquals(10_000, price(1, 160, 16_000));
+        assertEquals(9_700, price(1, 0));
+        assertEquals(9_700, price(1, 800));
+        assertEquals(50_000, price(2, 800));
+        assertEquals(48_500, price(40, 0));
+        assertEquals(48_000, price(41, 768));
     }
 
     @Test
@@ -56,15 +50,15 @@ class DailyPriceTest {
     void aDamagedFileIsReportedAndReplaced() throws IOException {
         for (String content : List.of("", "{", "{\"factor\": -1}")) {
             Files.writeString(folder.resolve("price"), content);
-            assertEquals(9_700, price(1, 0, 0));
+            assertEquals(9_700, price(1, 0));
         }
         assertEquals(3, warnings.size());
     }
 
     @Test
     void aMistypedGrantLeavesNoHighPriceBehind() throws IOException {
-        new DailyPrice(folder.resolve("price"), warnings::add).update(new DailyPrice.Reading(1, 320, 2, 0));
+        new DailyPrice(folder.resolve("price"), warnings::add).update(new DailyPrice.Reading(1, 320, 2));
 
-        assertEquals(20_000, price(2, 320, 0));
+        assertEquals(20_000, price(2, 320));
     }
 }

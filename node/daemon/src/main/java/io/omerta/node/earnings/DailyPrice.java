@@ -1,16 +1,13 @@
-package io.omerta.node.supply;
+package io.omerta.node.earnings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.V2Reserve;
+import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.rental.BalancePrice;
-import io.omerta.protocol.steward.Stewardship;
-import io.omerta.protocol.supply.SupplyPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,41 +20,24 @@ public final class DailyPrice {
     private static final JsonMapper JSON = new JsonMapper();
     private static final long NEVER = -1;
 
-    /**
-     * The rule's inputs.
-     *
-     * @param reservedMicros all that the owner has put into a reserve
-     */
-    public record Reading(long day, long holdingMicros, long grantMicros, long reservedMicros) {
-        public static Reading of(Peer peer, long grantMicros) {
-            PeerLedger money = peer.money().orElseThrow();
-            Wallet wallet = money.wallet();
-            Stewardship own = V2Reserve.of(peer);
-            long payouts = wallet.deals().stream()
-                    .filter(deal -> own.payout(deal.lock().id()).isPresent())
-                    .mapToLong(deal ->
-                            Math.max(0, money.counted().capMicros(deal.lock().id()) - deal.claimedMicros()))
-                    .sum();
+    /** The rule's inputs. */
+    public record Reading(long day, long holdingMicros, long grantMicros) {
+        public static Reading of(V3Ledger ledger, long grantMicros) {
+            Wallet wallet = ledger.wallet();
             long lost = wallet.deals().stream()
                     .filter(deal -> deal.isIncome()
                             && deal.step() == Wallet.Step.CONTESTED
-                            && !money.counted().counts(deal.lock().id()))
+                            && !ledger.counted().counts(deal.lock().id()))
                     .mapToLong(Wallet.Deal::claimedMicros)
                     .sum();
-            long holding = wallet.freeMicros()
-                    - own.reserveMicros()
-                    + wallet.lockedMicros()
-                    - payouts
-                    + wallet.incomingMicros()
-                    - lost;
-            return new Reading(
-                    SupplyPolicy.day(money.nowSeconds()), Math.max(0, holding), grantMicros, own.fundedMicros());
+            long holding = wallet.freeMicros() + wallet.lockedMicros() + wallet.incomingMicros() - lost;
+            return new Reading(today(ledger), Math.max(0, holding), grantMicros);
         }
     }
 
     private record State(BalancePrice price, Reading reading) {}
 
-    private static final State START = new State(BalancePrice.START, new Reading(NEVER, 0, 1, 0));
+    private static final State START = new State(BalancePrice.START, new Reading(NEVER, 0, 1));
 
     private final Path file;
     private volatile State state = START;
@@ -73,8 +53,7 @@ public final class DailyPrice {
                         new Reading(
                                 json.path("day").asLong(),
                                 json.path("holding_micros").asLong(),
-                                json.path("grant_micros").asLong(),
-                                json.path("reserved_micros").asLong()));
+                                json.path("grant_micros").asLong()));
             }
         } catch (IOException | IllegalArgumentException e) {
             warn.accept(file + " cannot be read, so prices start again from the configured ones");
@@ -85,24 +64,20 @@ public final class DailyPrice {
         return state.price();
     }
 
-    public boolean isDue(long day, long reservedMicros) {
-        Reading last = state.reading();
-        return day != last.day() || reservedMicros > last.reservedMicros();
+    public boolean isDue(V3Ledger ledger) {
+        return today(ledger) != state.reading().day();
+    }
+
+    private static long today(V3Ledger ledger) {
+        return Math.floorDiv(ledger.nowSeconds(), MoneyTerms.DAY);
     }
 
     /** Changes nothing unless it {@link #isDue is due}. */
     public synchronized void update(Reading now) throws IOException {
-        if (!isDue(now.day(), now.reservedMicros())) {
+        if (now.day() == state.reading().day()) {
             return;
         }
-        // A reserve that is handed over passes through the wallet, and must not raise prices for months.
-        boolean isInflated = now.reservedMicros() > state.reading().reservedMicros() && price().factor() > 1;
-        State next = isInflated || now.day() != state.reading().day()
-                ? new State(
-                        (isInflated ? BalancePrice.START : rescaled(now.grantMicros()))
-                                .nextDay(now.holdingMicros(), now.grantMicros()),
-                        now)
-                : new State(rescaled(now.grantMicros()), now);
+        State next = new State(rescaled(now.grantMicros()).nextDay(now.holdingMicros(), now.grantMicros()), now);
         DurableFile.write(
                 file,
                 JSON.createObjectNode()
@@ -110,7 +85,6 @@ public final class DailyPrice {
                         .put("day", now.day())
                         .put("holding_micros", now.holdingMicros())
                         .put("grant_micros", now.grantMicros())
-                        .put("reserved_micros", now.reservedMicros())
                         .toPrettyString());
         state = next;
     }
