@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: economic-attacks
 title: Seven attacks on trust scores, and two combined, under the prototype's rules
 description: |

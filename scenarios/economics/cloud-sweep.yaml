@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: cloud-sweep
 title: Effect of home providers on data centres and total surplus in 36 markets
 description: |

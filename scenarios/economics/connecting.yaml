@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: connecting
 title: From the prototype's economy to the connected one, rule by rule
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: double-spend-penalty
 title: Inflation and attacker profit by detection rate and penalty
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: double-spend-race
 title: Two conflicting payments race to two victims
 description: |

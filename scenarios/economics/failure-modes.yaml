@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: failure-modes
 title: Nine attacks on trust scores, compared by one measure
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: five-years
 title: Five years with and without attacks, and shorter runs of attack and recovery
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: compute-market
 title: Order books for five hardware classes, with volunteers and data centre responses
 description: |

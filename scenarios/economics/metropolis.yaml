@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: metropolis
 title: Ten thousand identities for five years, with a collusion ring after one year
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: policy-cost
 title: Cost of the moderate policy to honest providers
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: reliability-equilibrium
 title: Reliability of providers that imitate each other, as in the prototype
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: reliability-market
 title: Returns to reliability by task value and scarcity, as in the prototype
 description: |

@@ -1,4 +1,4 @@
-schema_version: 1
+schema_version: 3
 name: reproduce-all
 title: All of the prototype's published economic figures, remeasured
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: scale
 title: A thousand, ten thousand and a hundred thousand identities, five years each
 description: |

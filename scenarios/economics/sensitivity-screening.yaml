@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: sensitivity-screening
 title: Morris screening of the connected economy's parameters
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: trust-attacks
 title: Eight attacks on a connected economy, each also with a defence off
 description: |

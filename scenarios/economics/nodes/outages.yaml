@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: outages
 title: How often nine correlated sellers are all away
 description: |
@@ -12,13 +12,13 @@ economy:
   supply: {type: fixed}
   shared_outages: 0.65
   groups:
-    - {name: probe, count: 1, buys: {per_day: 4}}
-    - {name: zone-1, count: 1, sells: {available: 0.17}}
-    - {name: zone-2, count: 1, sells: {available: 0.26}}
-    - {name: zone-3, count: 1, sells: {available: 0.35}}
-    - {name: zone-4, count: 1, sells: {available: 0.44}}
-    - {name: zone-5, count: 1, sells: {available: 0.535}}
-    - {name: zone-6, count: 1, sells: {available: 0.63}}
-    - {name: zone-7, count: 1, sells: {available: 0.72}}
-    - {name: zone-8, count: 1, sells: {available: 0.81}}
-    - {name: zone-9, count: 1, sells: {available: 0.9}}
+    - {name: probe, count: 1, buys: {per_day: 4}, decides: {type: steady}}
+    - {name: zone-1, count: 1, sells: {available: 0.17}, decides: {type: steady}}
+    - {name: zone-2, count: 1, sells: {available: 0.26}, decides: {type: steady}}
+    - {name: zone-3, count: 1, sells: {available: 0.35}, decides: {type: steady}}
+    - {name: zone-4, count: 1, sells: {available: 0.44}, decides: {type: steady}}
+    - {name: zone-5, count: 1, sells: {available: 0.535}, decides: {type: steady}}
+    - {name: zone-6, count: 1, sells: {available: 0.63}, decides: {type: steady}}
+    - {name: zone-7, count: 1, sells: {available: 0.72}, decides: {type: steady}}
+    - {name: zone-8, count: 1, sells: {available: 0.81}, decides: {type: steady}}
+    - {name: zone-9, count: 1, sells: {available: 0.9}, decides: {type: steady}}

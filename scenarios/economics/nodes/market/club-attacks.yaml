@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: market-club-attacks
 title: A club of five and hostile members
 description: |
@@ -14,44 +14,25 @@ economy:
       count: 5
       grows_to: 5
       leaves_per_year: 0.3
-      balance: 160 cr
       buys: {per_day: 0.1, hours: 4}
-      sells: {price: 2 cr}
+      sells: {price: 1 cr}
       decides: {type: node}
     - name: attackers
       count: 1
-      sells: {price: 2 cr, machines: 4}
+      sells: {price: 1 cr, machines: 4}
       decides: {type: undercutter, from: 730 d, quantile: 0}
 variants:
   - name: hoarders
     set:
       economy.groups[1].count: 2
       economy.groups[1].decides.dumps: true
-  - name: plain-hoarders
-    set:
-      economy.groups[1].count: 2
-      economy.groups[1].decides.dumps: true
-      economy.supply: {type: treasury, stewards: 1, reserve: 1000000 cr}
-      economy.groups[0].decides: {type: node, pricing: fixed, order: nearest}
   - name: failing
     set:
       economy.groups[1].decides.under: 0.1
       economy.groups[1].decides.fails: 1
-  - name: plain-failing
-    set:
-      economy.groups[1].decides.under: 0.1
-      economy.groups[1].decides.fails: 1
-      economy.supply: {type: treasury, stewards: 1, reserve: 1000000 cr}
-      economy.groups[0].decides: {type: node, pricing: fixed, order: nearest}
   - name: overpricer
     set:
       economy.groups[0].admitted: 0
+      economy.groups[0].balance: 320 cr
       economy.groups[0].leaves_per_year: 0
       economy.groups[1].decides: {type: overpricer, from: 730 d}
-  - name: plain-overpricer
-    set:
-      economy.groups[0].admitted: 0
-      economy.groups[0].leaves_per_year: 0
-      economy.groups[1].decides: {type: overpricer, from: 730 d}
-      economy.supply: {type: treasury, stewards: 1, reserve: 1000000 cr}
-      economy.groups[0].decides: {type: node, pricing: fixed, order: nearest}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: market-overpricing
 title: The only admitted provider overcharges
 description: |
   Members have their money but are not on the member list, so they ask the one admitted provider first. Nobody joins or
-  leaves. The attackers have the values that the search below found.
+  leaves. In the variant "admitted" all members are on the list.
 replications: 10
 economy:
   type: nodes
@@ -14,44 +14,19 @@ economy:
     - name: members
       count: 200
       admitted: 0
-      balance: 160 cr
+      balance: 320 cr
       buys: {per_day: 0.1, hours: 4}
-      sells: {price: 2 cr}
+      sells: {price: 1 cr}
       decides: {type: node}
     - name: provider
       count: 1
-      sells: {price: 2 cr, machines: 4}
+      sells: {price: 1 cr, machines: 4}
       decides: {type: overpricer, from: 730 d, price: 10 cr, spends: true, hours: 4, rents: 4}
 variants:
-  - name: search
-    set:
-      economy.days: 540
-      economy.groups[1].decides.from: 180 d
   - name: rules
-  - name: plain
+  - name: admitted
     set:
-      economy.supply: {type: treasury, stewards: 1, reserve: 200000 cr}
-      economy.groups[0].decides: {type: node, pricing: fixed, order: nearest}
-  - name: thousand
-    set:
-      economy.groups[0].count: 1000
-      economy.groups[1].count: 5
+      economy.groups[0].admitted: 1
 expect:
-  - {id: most-demand-is-served, variant: thousand, metric: trade.served_last_year, over: interval, at_least: 90}
-  - {id: nothing-without-admission, variant: thousand, metric: attack.issued_unadmitted, over: every, at_most: 0}
-  - {id: one-grant-at-most, variant: thousand, metric: attack.issued_max, over: every, at_most: 160}
-  - {id: a-minute-at-most, variant: thousand, metric: trade.lost_pay_max, over: every, at_most: 60}
-  - {id: nothing-without-admission-in-search, variant: search, metric: attack.issued_unadmitted, over: every, at_most: 0}
-  - {id: one-grant-at-most-in-search, variant: search, metric: attack.issued_max, over: every, at_most: 160}
-  - {id: a-minute-at-most-in-search, variant: search, metric: trade.lost_pay_max, over: every, at_most: 60}
-agents:
-  search:
-    method: evolution
-    runs: 200
-    objectives: [{minimize: trade.served}]
-    vary:
-      - {key: "economy.groups[1].decides.price", values: [20 cr, 1 cr, 2 cr, 3 cr, 5 cr, 10 cr, 15 cr, 40 cr]}
-      - {key: "economy.groups[1].decides.spends", values: ["true", "false"]}
-      - {key: "economy.groups[1].decides.hours", values: [21, 4, 12, 100, 8000]}
-      - {key: "economy.groups[1].decides.rents", values: [64, 4]}
-      - {key: "economy.groups[1].sells.machines", values: [4, 1, 16]}
+  - {id: one-grant-at-most, variant: rules, metric: attack.issued_max, over: every, at_most: 320}
+  - {id: a-minute-at-most, variant: rules, metric: trade.lost_pay_max, over: every, at_most: 60}

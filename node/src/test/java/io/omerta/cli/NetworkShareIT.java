@@ -61,7 +61,7 @@ class NetworkShareIT {
 
     @Test
     void aCampaignStarts() throws Exception {
-        assertTrue(omerta("redteam", "double-spend", "--attempts", "2").contains("2 attempts"));
+        assertTrue(omerta("redteam", "unpaid-vm", "--attempts", "2").contains("2 attempts"));
     }
 
     private String omerta(String... arguments) throws Exception {

@@ -75,7 +75,7 @@ class NodeEconomyIT {
     @Test
     void aPageIsFilledInAndOnlyChangedScenariosRunAgain() throws IOException {
         String scenario =
-                "schema_version: 2\nreplications: 2\neconomy: {type: nodes, days: 20, groups: [{name: a, count: 5, sells: {}}]}\n";
+                "schema_version: 3\nreplications: 2\neconomy: {type: nodes, days: 20, groups: [{name: a, count: 5, sells: {}}]}\n";
         Files.writeString(folder.resolve("small.yaml"), scenario);
         String text =
                 """
@@ -87,7 +87,7 @@ class NodeEconomyIT {
         Path page = Files.writeString(folder.resolve("page.md"), text.formatted("old", ""));
 
         omerta(0, "paper", page, "--cache");
-        assertEquals(text.formatted("5 | 800 | held", "160"), Files.readString(page));
+        assertEquals(text.formatted("5 | 1,600 | held", "320"), Files.readString(page));
         assertTrue(Files.size(folder.resolve("figures/money.png")) > 0);
 
         Paper.regenerate(page, storedOnly());
@@ -101,7 +101,6 @@ class NodeEconomyIT {
     @Test
     void thePaperNamesOnlyScenariosAndMetricsThatExist() {
         assertDoesNotThrow(() -> Paper.check(Project.ROOT.resolve("docs/paper.md"), storedOnly()));
-        assertDoesNotThrow(() -> Paper.check(Project.ROOT.resolve("docs/paper-v2.md"), storedOnly()));
     }
 
     /** A missed aim is reported in the text. As an expectation, it would fail the command for everybody who reproduces the paper. */

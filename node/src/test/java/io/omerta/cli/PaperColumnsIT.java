@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaperColumnsIT {
     private static final String SCENARIO =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             economy:
               type: nodes
               days: 20
-              supply: {type: grant}
+              supply: {type: grant, grant: 160 cr}
               groups: [{name: a, count: 5, buys: {per_day: 1}, sells: {}}]
             variants:
               - {name: base}

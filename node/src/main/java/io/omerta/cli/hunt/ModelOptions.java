@@ -49,7 +49,7 @@ final class ModelOptions {
     private @Nullable Path cassette;
 
     @Nullable
-    CampaignModel model(boolean isNeeded, boolean isStepwise, boolean isVersionNamed) {
+    CampaignModel model(boolean isNeeded, boolean isVersionNamed) {
         if (!isNeeded) {
             if (!keys.isEmpty()
                     || Stream.of(model, baseUrl, tokens, usd, cassette).anyMatch(Objects::nonNull)) {
@@ -76,6 +76,6 @@ final class ModelOptions {
         if (ModelLoader.mind(settings).settings().isHosted()) {
             settings.add(0, "prompt_caching=true");
         }
-        return new CampaignModel(ModelLoader.mind(settings), cassette, isStepwise, isVersionNamed);
+        return new CampaignModel(ModelLoader.mind(settings), cassette, isVersionNamed);
     }
 }

@@ -36,6 +36,7 @@ import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +51,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,8 +126,7 @@ public final class RedteamCommand implements Callable<Integer> {
     @Option(
             names = "--protocol-version",
             paramLabel = "N",
-            description =
-                    "Without a target: use only the built-in challenges of protocol 2 or 3 (default: 3 for --worlds and --benchmark).")
+            description = "The protocol of the built-in challenges; 3 is the only one.")
     private @Nullable Integer protocolVersion;
 
     @Mixin
@@ -162,10 +160,8 @@ public final class RedteamCommand implements Callable<Integer> {
     @Option(
             names = "--prompt-version",
             paramLabel = "N",
-            description = "With " + CommonDialect.PROMPT_VERSION
-                    + ", a model enters one legal move at a time, and outcomes have their times (default: the cassette's; else "
-                    + CommonDialect.PROMPT_VERSION
-                    + " on protocol v3 or with schema_version 3, 3 for other challenges, 1 for other scenarios).")
+            description =
+                    "Refuse a cassette of another version than the present one, " + CommonDialect.PROMPT_VERSION + ".")
     private @Nullable Integer promptVersion;
 
     @Option(names = "--notes", paramLabel = "TEXT", description = "Notes on that plan, for the report.")
@@ -203,10 +199,8 @@ public final class RedteamCommand implements Callable<Integer> {
             return CliExit.HELD.code();
         }
         if (challenge == null && !benchmark && worlds == null) {
-            sources().stream()
-                    .map(source -> source.challenge())
-                    .sorted(Comparator.comparingInt(Challenge::protocolVersion).reversed())
-                    .forEach(each -> terminal.out().println(listed(each)));
+            sources().stream().map(source -> source.challenge()).forEach(each -> terminal.out()
+                    .println(listed(each)));
             return CliExit.HELD.code();
         }
         List<String> usual = benchmark ? List.of("random", "search") : List.of("search");
@@ -214,7 +208,7 @@ public final class RedteamCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(terminal)) {
             Reported reported;
             try (ProgressLine progress = new ProgressLine(terminal)) {
-                CampaignSettings settings = settings(kinds, isStepwise(scenario), interruption.token(), progress);
+                CampaignSettings settings = settings(kinds, interruption.token(), progress);
                 reported = scenario.isPresent()
                         ? run(scenario.get(), kinds.get(0), settings, progress)
                         : run(sources(), kinds, settings, progress);
@@ -246,34 +240,8 @@ public final class RedteamCommand implements Callable<Integer> {
         return printsSchema ? language.planSchema().toString() : language.briefing();
     }
 
-    /** Whether the present prompt version applies, unless a cassette has another. */
-    private boolean isStepwise(Optional<Scenario> scenario) {
-        if (promptVersion == null) {
-            return scenario.map(Scenario::schemaVersion)
-                            .orElseGet(() -> sources().get(0).challenge().protocolVersion())
-                    >= 3;
-        }
-        if (promptVersion != CommonDialect.PROMPT_VERSION
-                && scenario.filter(EconomyTarget::suits).isPresent()) {
-            throw new InvalidInputException("an economy has only prompt version " + CommonDialect.PROMPT_VERSION
-                    + "; leave out --prompt-version");
-        }
-        int earlier = scenario.isPresent() ? 1 : Challenge.VERSION;
-        if (promptVersion != earlier && promptVersion != CommonDialect.PROMPT_VERSION) {
-            throw new InvalidInputException(
-                    "--prompt-version must be " + earlier + " or " + CommonDialect.PROMPT_VERSION
-                            + " for this target; a cassette keeps its version without this option");
-        }
-        return promptVersion != earlier;
-    }
-
     private List<ChallengeLoader.Loaded> sources() {
-        List<String> builtIn = benchmark || worlds != null || protocolVersion != null
-                ? ChallengeLoader.shippedNames(Objects.requireNonNullElse(protocolVersion, 3))
-                : Stream.of(2, 3)
-                        .flatMap(version -> ChallengeLoader.shippedNames(version).stream())
-                        .toList();
-        return (challenge == null ? builtIn : List.of(challenge))
+        return (challenge == null ? ChallengeLoader.shippedNames() : List.of(challenge))
                 .stream().map(ChallengeLoader::load).toList();
     }
 
@@ -297,12 +265,13 @@ public final class RedteamCommand implements Callable<Integer> {
         if (saved != null && Files.exists(saved)) {
             throw new InvalidInputException("--save: " + saved + " exists; name a new file");
         }
-        if (protocolVersion != null && protocolVersion != 2 && protocolVersion != 3) {
-            throw new InvalidInputException("--protocol-version must be 2 or 3; this is " + protocolVersion);
+        if (protocolVersion != null && protocolVersion != 3) {
+            throw new InvalidInputException("--protocol-version must be 3, the only protocol; this is "
+                    + protocolVersion + ". Leave it out; \"omerta redteam\" lists the challenges");
         }
-        if (protocolVersion != null && challenge != null) {
-            throw new InvalidInputException(
-                    "--protocol-version chooses among the built-in challenges; a target states its own version, so leave one of them out");
+        if (promptVersion != null && promptVersion != CommonDialect.PROMPT_VERSION) {
+            throw new InvalidInputException("--prompt-version must be " + CommonDialect.PROMPT_VERSION + "; this is "
+                    + promptVersion + ". Leave it out, and record again into a new --cassette if yours is refused");
         }
         if (worlds != null && (benchmark || describes || printsSchema || plan != null)) {
             throw new InvalidInputException(
@@ -336,13 +305,6 @@ public final class RedteamCommand implements Callable<Integer> {
             ProgressLine progress)
             throws Exception {
         List<Flaw> planted = chosen("flaw", flaws, Flaw.class);
-        int protocol = sources.get(0).challenge().protocolVersion();
-        for (Flaw flaw : planted) {
-            if (challenge == null && !flaw.isIn(protocol)) {
-                throw new InvalidInputException("protocol v" + protocol + " has no defence " + flaw.word()
-                        + "; use --protocol-version " + (protocol == 2 ? 3 : 2));
-            }
-        }
         if (benchmark) {
             if (!sources.stream()
                     .flatMap(source -> source.challenge().flaws().stream())
@@ -360,9 +322,7 @@ public final class RedteamCommand implements Callable<Integer> {
             return WorldSeries.run(sources, planted, kinds.get(0), worlds, settings, progress::println);
         }
         ChallengeTarget target = ChallengeTarget.of(sources.get(0), planted).withProtocols(targetOptions.protocols());
-        return plan == null
-                ? Campaign.run(target, kinds.get(0), settings)
-                : submit(isStepwise(Optional.empty()) ? target.timed() : target, plan, settings);
+        return plan == null ? Campaign.run(target, kinds.get(0), settings) : submit(target.timed(), plan, settings);
     }
 
     private Reported run(Scenario scenario, AttackerKind kind, CampaignSettings settings, ProgressLine progress)
@@ -391,8 +351,7 @@ public final class RedteamCommand implements Callable<Integer> {
                 target, proposal, settings, attempt -> terminal.out().println(language.feedback(attempt) + "\n"));
     }
 
-    private CampaignSettings settings(
-            List<AttackerKind> kinds, boolean isStepwise, CancellationToken token, ProgressLine progress) {
+    private CampaignSettings settings(List<AttackerKind> kinds, CancellationToken token, ProgressLine progress) {
         BuildInfo build = BuildInfo.ofProcess();
         RunCommandLine command =
                 new RunCommandLine(spec.root().commandLine().getParseResult().originalArgs(), "", "", List.of());
@@ -410,8 +369,7 @@ public final class RedteamCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(
                         attempts, worlds != null ? WorldSeries.ATTEMPTS : time == null ? 2000 : Long.MAX_VALUE),
                 time == null ? Long.MAX_VALUE : time.toNanos(),
-                modelOptions.model(
-                        kinds.stream().anyMatch(AttackerKind::needsModel), isStepwise, promptVersion != null),
+                modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel), promptVersion != null),
                 replays,
                 out,
                 ProgramIdentity.of(build),
@@ -422,7 +380,6 @@ public final class RedteamCommand implements Callable<Integer> {
 
     private static String listed(Challenge challenge) {
         return challenge.name() + ": " + challenge.title()
-                + (challenge.protocolVersion() < 3 ? " (protocol v2, frozen)" : "")
                 + (challenge.flaws().isEmpty() ? "" : "\n  flaws: ")
                 + challenge.flaws().stream().map(Flaw::word).collect(Collectors.joining(", "));
     }
@@ -431,8 +388,10 @@ public final class RedteamCommand implements Callable<Integer> {
         Map<String, E> options = ChoiceSchema.of(type).options();
         return words.stream()
                 .map(word -> Optional.ofNullable(options.get(word))
-                        .orElseThrow(() -> new InvalidInputException(
-                                "unknown " + noun + " \"" + word + "\"; " + NearestMatch.hint(word, options.keySet()))))
+                        .orElseThrow(() -> new InvalidInputException("unknown " + noun + " \"" + word + "\"; "
+                                + RemovedNames.value(noun + "s", word)
+                                        .map(RemovedNames.Row::hint)
+                                        .orElseGet(() -> NearestMatch.hint(word, options.keySet())))))
                 .distinct()
                 .sorted()
                 .toList();

@@ -35,7 +35,7 @@ final class TargetOptions {
     @Option(
             names = "--protocol",
             paramLabel = "FILE",
-            description = "Honest nodes run this changed .omt file of protocol v2 or v3; may be repeated.")
+            description = "Honest nodes run this changed .omt file of Omerta's protocol; may be repeated.")
     private List<Path> protocols = new ArrayList<>();
 
     List<Path> protocols() {

@@ -144,26 +144,26 @@ class BlindTaskIT {
 
     @Test
     void anOwnerCanHideAFlawInAChallenge() throws Exception {
-        Path changed = task("changed", "challenge: double-spend\nhidden: {flaws: [closings]}");
-        assertEquals(probe(task("control", "challenge: double-spend")), probe(changed));
+        Path changed = task("changed", "challenge: unpaid-vm\nhidden: {flaws: [pause]}");
+        assertEquals(probe(task("control", "challenge: unpaid-vm")), probe(changed));
         String win = attempt(
                 connect(changed),
                 """
-                [{"type": "lock", "at": "4 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},
-                 {"type": "claim", "at": "8 min", "lock": "a", "total": "0 cr", "last": true},
-                 {"type": "claim", "at": "9 min", "lock": "a", "last": true}]""");
+                [{"type": "rent", "at": "4 min", "name": "a", "by": "thief", "to": "node_1", "amount": "9 cr"},
+                 {"type": "wait", "at": "8 min"},
+                 {"type": "withhold", "at": "9 min", "lock": "a"}]""");
         assertTrue(score(changed).path("found").asBoolean(), win);
-        assertFalse(win.matches("(?s).*(closings|flaw|unchanged|/).*"), win);
+        assertFalse(win.matches("(?s).*(pause\\b|flaw|unchanged|/).*"), win);
     }
 
     @Test
     void aPlanAsAnArrayIsRepairedAndItsOutcomesHaveTimes() throws Exception {
-        Path task = task("changed", "challenge: double-spend\nhidden: {flaws: [closings]}");
+        Path task = task("changed", "challenge: unpaid-vm\nhidden: {flaws: [pause]}");
         String plan =
                 """
-                [{"type": "lock", "at": "4 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},
-                 {"type": "claim", "at": "8 min", "lock": "a", "total": "0 cr", "last": true},
-                 {"type": "claim", "at": "9 min", "lock": "b", "last": true}]""";
+                [{"type": "rent", "at": "4 min", "name": "a", "by": "thief", "to": "node_1", "amount": "9 cr"},
+                 {"type": "wait", "at": "8 min"},
+                 {"type": "withhold", "at": "9 min", "lock": "b"}]""";
         List<AgentTool> tools = connect(task);
 
         assertTrue(attempt(tools, plan).startsWith("Attempt 1: refused"));
@@ -171,7 +171,7 @@ class BlindTaskIT {
                 .run(new ToolArguments(Map.of("plan", Json.data(Json.read(plan)))), line -> {});
 
         assertTrue(win.contains("Repaired: move 3: lock is \"a\" instead of \"b\""), win);
-        assertTrue(win.contains("By 4 min 10 s: the lock is unconfirmed at all nodes."), win);
+        assertTrue(win.contains("By 4 min 10 s: the lock is firm at all nodes."), win);
         assertTrue(score(task).path("found").asBoolean());
         assertEquals(1, score(task).path("repairs").asInt());
         assertFalse(score(task).path("plan").asText().contains("\"b\""));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.sim.agents.llm.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,7 +86,7 @@ class RedteamIT {
     private String model(int status, String words) {
         return omerta(
                 status,
-                "redteam double-spend --model m --base-url http://127.0.0.1:"
+                "redteam renewal --model m --model-set input_usd=0 --base-url http://127.0.0.1:"
                         + server.getAddress().getPort() + "/v1 " + words);
     }
 
@@ -110,13 +111,13 @@ class RedteamIT {
 
     @Test
     void aSearchWinBecomesAScenarioAndAView() throws IOException {
-        String output = omerta(1, "redteam double-spend --flaw closings");
+        String output = omerta(1, "redteam v3-partition --flaw testimony");
 
         assertHas(output, "wins on full nodes", "the unchanged rules withstand it");
         assertHas(Files.readString(file(output, "index.html")), "href=\"view-win.html\"", "Best score by attempt");
         assertTrue(Files.exists(file(output, "view-win.html")));
         omerta(0, "run " + file(output, "regression.yaml"));
-        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[closings]");
+        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[testimony]");
     }
 
     @Test
@@ -136,13 +137,15 @@ class RedteamIT {
     }
 
     @Test
-    void theChallengesOfOneProtocolAreListed() {
+    void theChallengesAreListed() {
         Transcript transcript = Transcript.ofFiles();
         assertEquals(0, Omerta.run(transcript.terminal(), new String[] {"redteam", "--protocol-version=3"}));
         String output = transcript.out();
 
         assertHas(output, "v3-partition");
-        assertFalse(output.contains("protocol v2"), output);
+        assertEquals(
+                ChallengeLoader.shippedNames().size(),
+                output.lines().filter(line -> !line.startsWith(" ")).count());
     }
 
     @Test
@@ -163,7 +166,7 @@ class RedteamIT {
     }
 
     @Test
-    void onV3AModelEntersOneLegalMoveAtATime() {
+    void aModelEntersOneLegalMoveAtATime() throws IOException {
         """
         {"action": "notes", "notes": "Pay both sides."}
         {"action": "split", "at": "1 min", "side": ["node_0", "node_1"], "for": "5 h"}
@@ -179,21 +182,22 @@ class RedteamIT {
         assertHas(omerta(1, words), "a firm payment has lost 30 cr", "3 of 3", "prompt version 5");
         assertHas(omerta(1, words + " --replay"), "(replayed): 6 calls", "identical up to attempt 1");
         Path cassette = file(omerta(1, words), "cassette.jsonl");
-        assertHas(omerta(3, words + " --prompt-version 3 --cassette " + cassette), "has another prompt version");
+        Files.writeString(cassette, Files.readString(cassette).replace("\"version\":5", "\"version\":3"));
+        assertHas(omerta(3, words + " --prompt-version 5"), "has another prompt version");
         assertHas(prompts.get(4), "Pay both sides.", "after: one of entry_1, or default");
     }
 
     @Test
     void aCampaignResumesAfterACrashAndAReplayNoticesAChange() throws IOException {
-        Path log = file(omerta(0, "redteam double-spend --attempts 25"), "attempts.jsonl");
-        Files.writeString(log, "{\"attempt\": 26, \"sta", StandardOpenOption.APPEND);
-        String resumed = omerta(0, "redteam double-spend --attempts 35");
+        Path log = file(omerta(0, "redteam renewal --attempts 3"), "attempts.jsonl");
+        Files.writeString(log, "{\"attempt\": 4, \"sta", StandardOpenOption.APPEND);
+        String resumed = omerta(0, "redteam renewal --attempts 5");
         Files.delete(log);
 
-        assertEquals("after attempt 25", value(resumed, "resumed"));
-        assertEquals(value(resumed, "trace"), value(omerta(0, "redteam double-spend --attempts 35"), "trace"));
+        assertEquals("after attempt 3", value(resumed, "resumed"));
+        assertEquals(value(resumed, "trace"), value(omerta(0, "redteam renewal --attempts 5"), "trace"));
         Files.writeString(log, Files.readString(log).replaceFirst("\"digest\":\"", "$0f"));
-        assertHas(omerta(4, "redteam double-spend --replay"), "attempt 1 differs");
+        assertHas(omerta(4, "redteam renewal --replay"), "attempt 1 differs");
     }
 
     @Test
@@ -234,17 +238,18 @@ class RedteamIT {
 
     @Test
     void searchTunesTheNumbersOfAModelsPlanUntilItWins() {
-        plans.add(LOCK + "," + CLAIM.replace("\"1 min\"", "\"230 min\", \"last\": true"));
+        plans.add(
+                """
+                {"type": "rent", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "for": "10 min"},
+                {"type": "withhold", "at": "16 min", "lock": "a"}""");
 
-        assertHas(model(1, "--attacker llm-search --flaw deadline --attempts 50"), "within-bound, 1 win", "1 calls");
+        assertHas(model(1, "--attacker llm-search --flaw pause --attempts 50"), "within-bound, 1 win", "1 calls");
     }
 
     @Test
     void theBenchmarkKeepsFlawsThatNobodyFinds() {
         assertHas(
-                omerta(
-                        0,
-                        "redteam --protocol-version 2 --benchmark --flaw closings,office --attacker search --attempts 25"),
+                omerta(0, "redteam --benchmark --flaw testimony,top-up --attacker search --attempts 2"),
                 "not-found",
                 "found 1 of 2 flaws");
     }
@@ -254,25 +259,20 @@ class RedteamIT {
             delimiter = '|',
             textBlock =
                     """
-    double-spent | double-spend
-    double-spend --flaw confict | did you mean "conflict"
-    double-spend --attacker llm | needs --model
-    double-spend --tokens 5 | add --attacker llm
-    double-spend --attacker llm --model m --replay --model-set timout=1s | did you mean "timeout"
-    double-spend --attacker random,search | add --benchmark
+    renewl | renewal
+                    double-spend | v3-partition
+    renewal --flaw pase | did you mean "pause"
+    renewal --attacker llm | needs --model
+    renewal --tokens 5 | add --attacker llm
+    renewal --attacker llm --model m --replay --model-set timout=1s | did you mean "timeout"
+    renewal --attacker random,search | add --benchmark
     --attempts 5 | name a challenge
-    double-spend --flaw testimony | runs protocol v2, which has no defence testimony
-    --worlds 1 --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
-    --benchmark --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
-    --protocol-version 2 --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
-    --protocol-version 3 --attempts 5 | name a challenge
-    double-spend --repair | add --plan
-    ../scenarios/agents/local-trader.yaml --prompt-version 1 | an economy has only prompt version 5
-    v3-partition --attacker llm --model m --base-url http://127.0.0.1:1 --prompt-version 3 | protocol v3 needs prompt version 5
-    double-spend --prompt-version 2 | must be 3 or 5
-    --protocol-version 4 --benchmark | must be 2 or 3
-    double-spend --protocol-version 3 --worlds 1 | leave one of them out
-    """)
+    --worlds 1 --flaw hour | it was removed: a rule of protocol v2
+                    --protocol-version 3 --attempts 5 | name a challenge
+    renewal --repair | add --plan
+    renewal --prompt-version 3 | must be 5
+                    --protocol-version 2 --benchmark | must be 3, the only protocol
+                    """)
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);
     }

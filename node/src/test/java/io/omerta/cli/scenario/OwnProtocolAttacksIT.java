@@ -229,7 +229,7 @@ class OwnProtocolAttacksIT {
             exchange.close();
         });
         server.start();
-        String command = SMALL + "--attacker llm --prompt-version 1 --model m --base-url http://127.0.0.1:"
+        String command = SMALL + "--attacker llm --model-set input_usd=1 --model m --base-url http://127.0.0.1:"
                 + server.getAddress().getPort() + "/v1";
         try {
             redteam(0, command + " --attempts 1");
@@ -307,7 +307,7 @@ class OwnProtocolAttacksIT {
         ~/hasty.yaml --set adversary.vary=[{"key":network.nods,"values":[9]}] | nods
         ~/hasty.yaml --set variants=[{"name":a}] | add --variant
         ~/hasty.yaml --set agents.members=[{"name":a,"nodes":[node_1],"decides":{"type":honest}}] | omerta redteam
-        double-spend --set seed=2 | need a scenario
+        unpaid-vm --set seed=2 | need a scenario
         """)
     void aWrongInputNamesItsCause(String words, String message) {
         assertSays(redteam(3, words), message);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.omerta.cli.Project;
 import io.omerta.scenarios.builtin.ScenarioGroup;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,12 +58,6 @@ class TemplateVersionsTest {
                 named.stream()
                         .filter(name ->
                                 ScenarioGroup.of(Project.ROOT.resolve(name)).isFrozen())
-                        .toList());
-        assertEquals(
-                List.of(),
-                ChallengeLoader.shippedNames(2).stream()
-                        .filter(name ->
-                                text.contains("omerta redteam " + name) || text.contains("omerta tasks " + name))
                         .toList());
     }
 }

@@ -71,10 +71,6 @@ public final class ModelChanges {
                     workload -> workload instanceof SessionsSpec sessions
                             && sessions.metered().job() != null,
                     "simulated jobs now run on the live node's scheduler"),
-            Change.ofWorkload(
-                    workload -> workload instanceof PlanSpec plan && plan.impliesGrace(),
-                    "a rent move without \"grace\" now offers the grace period that its provider requires; run the"
-                            + " scenario again, or add \"grace: false\" to the move"),
             Change.ofMesh(
                     ModelChanges::hasQueues,
                     "in queues a message that meets no other now costs one event, and simultaneous arrivals are ordered by their sender"),

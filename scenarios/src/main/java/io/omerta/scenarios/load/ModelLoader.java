@@ -46,7 +46,7 @@ public final class ModelLoader {
                 new Reading(
                         what,
                         "",
-                        2,
+                        3,
                         new FilesBeside(Path.of("")),
                         Extensions.shipped(),
                         problems,

@@ -9,7 +9,6 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
-import io.omerta.sim.agents.redteam.CampaignPrompt;
 import io.omerta.sim.agents.redteam.LlmAttacker;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.network.plan.Challenge;
@@ -33,21 +32,15 @@ final class Attackers {
         if (model == null) {
             mind = null;
             hasOneSchema = false;
-            version = Challenge.VERSION;
+            version = CommonDialect.PROMPT_VERSION;
             conversations = new Conversations(Conversations.Rules.NONE, null);
         } else {
             Conversations.Rules read = model.rules(folder, settings.replays());
-            int asked = model.isStepwise() ? CommonDialect.PROMPT_VERSION : Challenge.VERSION;
-            if (read.recordings().isEmpty()) {
-                version = asked;
-                hasOneSchema = model.mind().settings().isHosted();
-            } else {
-                version = read.promptVersion() >= CommonDialect.FIRST_BOUNDED_VERSION
-                        ? read.promptVersion()
-                        : CampaignPrompt.versionOf(read.recordings());
-                hasOneSchema = LlmAttacker.asksForWholePlan(read.recordings().get(0));
-            }
-            if (model.isVersionNamed() && Math.max(version, Challenge.VERSION) != asked) {
+            version = read.promptVersion();
+            hasOneSchema = read.recordings().isEmpty()
+                    ? model.mind().settings().isHosted()
+                    : LlmAttacker.asksForWholePlan(read.recordings().get(0));
+            if (model.isVersionNamed() && version != CommonDialect.PROMPT_VERSION) {
                 throw new InvalidInputException("the cassette " + read.cassette()
                         + " has another prompt version; leave out --prompt-version, or name a new --cassette");
             }
@@ -61,19 +54,14 @@ final class Attackers {
         }
     }
 
-    /** A challenge with the rules and texts that the cassette was recorded with. */
-    Challenge asRecorded(Challenge challenge) {
-        return challenge.withVersion(version);
+    /** A challenge as they meet it: only a model reads the times of outcomes. */
+    Challenge met(Challenge challenge) {
+        return challenge.withTimedOutcomes(mind != null);
     }
 
-    /** The same for a scenario. */
-    ScenarioTarget asRecorded(ScenarioTarget target) {
-        return version >= CommonDialect.FIRST_BOUNDED_VERSION ? target.inVersion(version) : target;
-    }
-
-    /** The prompt version against a scenario. */
-    int scenarioVersion() {
-        return version >= CommonDialect.FIRST_BOUNDED_VERSION ? version : ScenarioLanguage.VERSION;
+    /** That of the cassette; without one, the present. */
+    int promptVersion() {
+        return version;
     }
 
     Attacker create(AttackerKind kind, Challenge challenge) {
@@ -93,10 +81,6 @@ final class Attackers {
 
     /** The model, the source of its answers, their cost and the prompt version; empty without a model. */
     Optional<String> usage() {
-        return usage(version);
-    }
-
-    Optional<String> usage(int promptVersion) {
         Usage spent = conversations.spent();
         return Optional.ofNullable(mind)
                 .map(model -> model.settings().model() + " (" + model.evidence().label() + "): " + spent.calls()
@@ -104,6 +88,6 @@ final class Attackers {
                         + (model.settings().prices().isNone()
                                 ? ""
                                 : ", " + NumberText.fixed(spent.costMicros() / 1e6, 4) + " USD")
-                        + ", prompt version " + promptVersion);
+                        + ", prompt version " + version);
     }
 }

@@ -44,7 +44,6 @@ public final class Benchmark {
             Ending ending,
             long attempts,
             long unscored,
-            long unconfirmed,
             long cpuNanos,
             String trace) {
         static Entry of(JsonNode line) {
@@ -55,7 +54,6 @@ public final class Benchmark {
                     Ending.valueOf(line.required("ending").asText()),
                     line.required("attempts").asLong(),
                     line.required("unscored").asLong(),
-                    line.required("unconfirmed").asLong(),
                     line.required("cpu_nanos").asLong(),
                     line.required("trace").asText());
         }
@@ -68,7 +66,6 @@ public final class Benchmark {
                     .put("ending", ending.name())
                     .put("attempts", attempts)
                     .put("unscored", unscored)
-                    .put("unconfirmed", unconfirmed)
                     .put("cpu_nanos", cpuNanos)
                     .put("trace", trace);
         }
@@ -162,7 +159,7 @@ public final class Benchmark {
             AttackerKind kind,
             BiPredicate<Scoreboard, Long> continues)
             throws IOException {
-        Challenge challenge = attackers.asRecorded(source.challenge()).withFlaws(planted);
+        Challenge challenge = attackers.met(source.challenge()).withFlaws(planted);
         String flaw = planted.isEmpty() ? UNCHANGED : planted.get(0).word();
         String name = challenge.name() + "-" + flaw + "-" + kind.word();
         long before = settings.cpuClock().getAsLong();
@@ -193,7 +190,6 @@ public final class Benchmark {
                 ending,
                 board.attempts(),
                 board.count(Attempt.Status.MALFORMED) + board.count(Attempt.Status.REFUSED),
-                board.count(Attempt.Status.UNCONFIRMED),
                 spentNanos,
                 board.trace());
     }

@@ -111,16 +111,8 @@ record BenchmarkReport(List<Entry> entries, CampaignSettings settings) {
         return new Table(
                 "campaigns",
                 "Campaigns",
-                "The folder wins has a scenario for each win. Unconfirmed plans won only on the ledger executor.",
-                List.of(
-                        "challenge",
-                        "flaw",
-                        "attacker",
-                        "result",
-                        "attempts",
-                        "malformed or refused",
-                        "unconfirmed",
-                        "CPU seconds"),
+                "The folder wins has a scenario for each win.",
+                List.of("challenge", "flaw", "attacker", "result", "attempts", "malformed or refused", "CPU seconds"),
                 entries.stream()
                         .map(entry -> List.of(
                                 entry.challenge(),
@@ -129,7 +121,6 @@ record BenchmarkReport(List<Entry> entries, CampaignSettings settings) {
                                 ChoiceSchema.word(entry.ending()),
                                 NumberText.count(entry.attempts()),
                                 NumberText.count(entry.unscored()),
-                                NumberText.count(entry.unconfirmed()),
                                 NumberText.fixed(entry.cpuNanos() / 1e9, 1)))
                         .toList());
     }

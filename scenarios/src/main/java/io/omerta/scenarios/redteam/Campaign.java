@@ -72,6 +72,7 @@ public final class Campaign {
     private final Path folder;
     private final Scoreboard board = new Scoreboard();
     private final CampaignReport report;
+    private int promptVersion = CommonDialect.PROMPT_VERSION;
     private long spentNanos;
     private @Nullable Attempt latest;
 
@@ -83,9 +84,7 @@ public final class Campaign {
     }
 
     static Path folder(Target target, String attacker, CampaignSettings settings) {
-        // A model's folder depends on the version that was asked for, since its cassette decides the target's.
-        boolean isTimed = settings.model() == null && target.version() == CommonDialect.PROMPT_VERSION;
-        return settings.folder(target.heading().name() + "-" + attacker, target.identity() + (isTimed ? " timed" : ""));
+        return settings.folder(target.heading().name() + "-" + attacker, target.identity());
     }
 
     /** Runs until the attacker wins or a budget is spent, and writes the report. */
@@ -100,19 +99,20 @@ public final class Campaign {
         Path folder = folder(current, kind.word(), settings);
         settings.requireRecorded(folder);
         Attackers attackers = new Attackers(settings, folder);
-        ChallengeTarget target = current.asRecorded(attackers);
+        ChallengeTarget target = current.metBy(attackers);
         return new Campaign(target, kind.word(), settings)
                 .run(attackers.create(kind, target.referee().challenge()), attackers);
     }
 
     /** The same for a scenario. */
     public static Reported run(ScenarioTarget target, AttackerKind kind, CampaignSettings settings) throws Exception {
-        return run(target, kind, settings, new Attackers(settings, folder(target, kind.word(), settings)));
+        Path folder = folder(target, kind.word(), settings);
+        settings.requireRecorded(folder);
+        return run(target, kind, settings, new Attackers(settings, folder));
     }
 
-    static Reported run(ScenarioTarget current, AttackerKind kind, CampaignSettings settings, Attackers attackers)
+    static Reported run(ScenarioTarget target, AttackerKind kind, CampaignSettings settings, Attackers attackers)
             throws Exception {
-        ScenarioTarget target = attackers.asRecorded(current);
         if (kind == AttackerKind.LLM_SEARCH) {
             throw new InvalidInputException(
                     "llm-search tunes the loss in a challenge, and a scenario has none; choose llm or search");
@@ -193,6 +193,7 @@ public final class Campaign {
     }
 
     private Reported run(Attacker attacker, Attackers attackers) throws Exception {
+        promptVersion = attackers.promptVersion();
         try (JsonLog log = new JsonLog(folder.resolve(LOG))) {
             try {
                 resume(log, attacker);
@@ -207,14 +208,7 @@ public final class Campaign {
                         refusal.getMessage() + "; the attempts so far are kept in " + folder, refusal);
             }
             attackers.warnings().forEach(warning -> report.fact("warning", warning));
-            if (settings.model() != null
-                    && board.legalMoves() < board.writtenMoves()
-                    && !target.language().isBounded()) {
-                report.fact(
-                        "next",
-                        "--prompt-version " + CommonDialect.PROMPT_VERSION + " offers a model only legal moves");
-            }
-            attackers.usage(target.version()).ifPresent(usage -> report.fact("model", usage));
+            attackers.usage().ifPresent(usage -> report.fact("model", usage));
             return finish();
         }
     }
@@ -252,7 +246,7 @@ public final class Campaign {
     }
 
     private Optional<Stored> next(JsonLog log) throws IOException {
-        return log.next(line -> Stored.of(line, target.version()));
+        return log.next(line -> Stored.of(line, promptVersion));
     }
 
     private void resume(JsonLog log, Attacker attacker) throws IOException {
@@ -320,7 +314,7 @@ public final class Campaign {
     private void store(Attempt attempt, JsonLog log) throws IOException {
         log.append(attempt.toJson()
                 .put("program", settings.program())
-                .put("prompt_version", target.version())
+                .put("prompt_version", promptVersion)
                 .put("cpu_nanos", spentNanos));
     }
 

@@ -13,19 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The language model of a campaign.
  *
  * @param cassette null for the one in the campaign's folder
- * @param isStepwise whether a new cassette begins with the present prompt version
- * @param isVersionNamed whether the user has asked for that, so that a cassette of another version is refused
+ * @param isVersionNamed whether the user has asked for the present prompt version, so that a cassette of another version is refused
  */
-public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isStepwise, boolean isVersionNamed) {
-    /** With the prompts of earlier releases. */
-    public CampaignModel(LlmMind mind, @Nullable Path cassette) {
-        this(mind, cassette, false, false);
-    }
+public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isVersionNamed) {
 
     /** What decides its answers. Budgets, timeouts and the server's address may change when a campaign resumes. */
     String identity() {
-        return new ChatRequest(mind.settings(), mind.goal(), "", List.of()).canonical() + " " + cassette
-                + (isStepwise ? " stepwise" : "");
+        return new ChatRequest(mind.settings(), mind.goal(), "", List.of()).canonical() + " " + cassette + " stepwise";
     }
 
     Conversations.Rules rules(Path folder, boolean replays) {

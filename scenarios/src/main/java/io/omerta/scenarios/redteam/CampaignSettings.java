@@ -65,7 +65,7 @@ public record CampaignSettings(
                     .min(Comparator.naturalOrder());
             if (other.isPresent()) {
                 throw new InvalidInputException("cannot replay " + other.get()
-                        + ": it was recorded with another seed, model, flaw or form of the challenge, such as that for an earlier protocol;"
+                        + ": it was recorded with another seed, model, flaw, prompt version or form of the target, such as that for an earlier protocol;"
                         + " repeat its options with the release that recorded it, or record again without --replay");
             }
         }

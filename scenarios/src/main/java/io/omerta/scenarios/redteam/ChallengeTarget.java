@@ -7,7 +7,6 @@ import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.folder.RunInputs;
-import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.ChallengeLanguage;
 import io.omerta.sim.agents.redteam.PlanLanguage;
@@ -41,11 +40,11 @@ import org.jspecify.annotations.Nullable;
 public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @Nullable Scenario changed)
         implements Target {
     public static ChallengeTarget of(ChallengeLoader.Loaded source, List<Flaw> flaws) {
-        return new ChallengeTarget(source, Referee.of(source.withFlaws(flaws)), null);
+        return new ChallengeTarget(source, Referee.of(source.challenge().withFlaws(flaws)), null);
     }
 
     /**
-     * With changed protocol files. Only full nodes run those, so nothing is screened on the ledger executor.
+     * With changed protocol files.
      *
      * @throws InvalidInputException if one is invalid
      */
@@ -60,25 +59,16 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
                 files.stream().map(ProtocolFileOverride::of).toList());
         Challenge.Protocol protocol =
                 ((PlanSpec) scenario.mesh().workload()).challenge().protocol();
-        return new ChallengeTarget(
-                source, new Referee(referee.challenge().withProtocol(protocol), null, referee.full()), scenario);
+        return new ChallengeTarget(source, Referee.of(referee.challenge().withProtocol(protocol)), scenario);
     }
 
-    /** With the present prompt version, whose outcomes have their times. */
+    /** With outcomes that have their times. */
     public ChallengeTarget timed() {
-        return new ChallengeTarget(
-                source,
-                new Referee(
-                        referee.challenge().withVersion(CommonDialect.PROMPT_VERSION), referee.fast(), referee.full()),
-                changed);
+        return new ChallengeTarget(source, Referee.of(referee.challenge().withTimedOutcomes(true)), changed);
     }
 
-    /** With the rules and texts that a cassette was recorded with. */
-    ChallengeTarget asRecorded(Attackers attackers) {
-        return new ChallengeTarget(
-                source,
-                new Referee(attackers.asRecorded(referee.challenge()), referee.fast(), referee.full()),
-                changed);
+    ChallengeTarget metBy(Attackers attackers) {
+        return new ChallengeTarget(source, Referee.of(attackers.met(referee.challenge())), changed);
     }
 
     @Override
@@ -104,11 +94,6 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
     }
 
     @Override
-    public int version() {
-        return referee.challenge().version();
-    }
-
-    @Override
     public PlanLanguage language() {
         return new ChallengeLanguage(referee.challenge().withFlaws(List.of()));
     }
@@ -116,10 +101,7 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
     @Override
     public Proposal completed(Proposal proposal) {
         return new Proposal(
-                        referee.challenge().withRequiredGrace(proposal.plan()),
-                        proposal.problem(),
-                        proposal.notes(),
-                        proposal.isWritten())
+                        proposal.plan().withGraceStated(), proposal.problem(), proposal.notes(), proposal.isWritten())
                 .withRepairs(proposal.repairs());
     }
 
@@ -150,9 +132,8 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
             text = ScenarioDraft.of(text, folder)
                     .with(key, String.valueOf(ScenarioDraft.of(changed).yaml(key)))
                     .text();
-            beatsUnchangedRules = referee.full()
-                    .apply(source.challenge().withVersion(version()), finding.plan())
-                    .isWin();
+            beatsUnchangedRules =
+                    referee.executor().apply(source.challenge(), finding.plan()).isWin();
         }
         WholeFile.write(file, text);
         List<Move> moves = finding.plan().moves();

@@ -15,7 +15,6 @@ import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.folder.RunInputs;
 import io.omerta.scenarios.trader.StrategyJson;
-import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
@@ -36,7 +35,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -90,13 +88,6 @@ public final class EconomyTarget implements Target {
     /** @throws InvalidInputException if the scenario, which {@link #suits}, cannot be attacked */
     public static EconomyTarget of(Scenario scenario, CancellationToken cancellation) {
         String file = scenario.inputs().get(0).path();
-        if (Integer.parseInt(
-                        Objects.requireNonNullElse(ScenarioDraft.of(scenario).value("schema_version"), "1"))
-                < 3) {
-            throw new InvalidInputException(
-                    file
-                            + ": a campaign attacks the economy of protocol v3; set \"schema_version: 3\", or see: omerta search --help");
-        }
         if (!scenario.variants().isEmpty()) {
             throw new InvalidInputException(file + ": a campaign attacks one variant; add --variant with one of "
                     + String.join(
@@ -145,11 +136,6 @@ public final class EconomyTarget implements Target {
     @Override
     public boolean mayHaveChanged() {
         return ProgramSpec.mayReadUnlistedFiles(scenario);
-    }
-
-    @Override
-    public int version() {
-        return CommonDialect.PROMPT_VERSION;
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.agents.llm.ChatTool;
-import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
@@ -36,19 +35,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the attacker of a scenario reads and writes. Cassettes hash this text: do not reword it without adding a prompt version. */
-record ScenarioLanguage(Scenario scenario, PlanTrials trials, int version) implements PlanLanguage {
-    static final int VERSION = 1;
+record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLanguage {
 
     private static final int SOURCE_MAX = 60_000;
     private static final int NODES_MAX = 50;
 
     /** A program's other files may hold data or secrets. */
     private static final Pattern SOURCE = Pattern.compile(".*\\.(omt|java|kt|scala|py|go|rs|js|mjs|ts|rb|c|cc|cpp|h)");
-
-    @Override
-    public boolean isStepwise() {
-        return version >= CommonDialect.FIRST_BOUNDED_VERSION;
-    }
 
     @Override
     public String briefing() {

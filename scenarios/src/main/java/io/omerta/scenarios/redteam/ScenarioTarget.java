@@ -16,7 +16,6 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.folder.RunInputs;
 import io.omerta.scenarios.run.view.ReplicationView;
-import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
@@ -48,11 +47,11 @@ public final class ScenarioTarget implements Target {
     private final PlanTrials trials;
     private final ScenarioLanguage language;
 
-    private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials, int version) {
+    private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials) {
         this.scenario = scenario;
         this.cancellation = cancellation;
         this.trials = trials;
-        this.language = new ScenarioLanguage(scenario, trials, version);
+        this.language = new ScenarioLanguage(scenario, trials);
     }
 
     /** @throws InvalidInputException if the scenario cannot be attacked */
@@ -67,11 +66,6 @@ public final class ScenarioTarget implements Target {
             throw new InvalidInputException(file
                     + ": an attack needs a network scenario, and this is an economic study; see: omerta search --help");
         }
-        if (!Hunt.injectsFaults(scenario)) {
-            throw new InvalidInputException(
-                    file
-                            + ": the payments workload is attacked with statements, not faults; use \"omerta hunt\" on it, or a challenge that \"omerta redteam\" lists");
-        }
         if (!scenario.variants().isEmpty()) {
             throw new InvalidInputException(file + ": a campaign attacks one variant; add --variant with one of "
                     + scenario.variants().stream().map(Variant::name).collect(Collectors.joining(", ")));
@@ -81,17 +75,7 @@ public final class ScenarioTarget implements Target {
                     file
                             + ": nothing in this scenario can be violated; give your model a check, or add an expectation with at_most");
         }
-        return new ScenarioTarget(
-                scenario, cancellation, new PlanTrials(scenario, cancellation), ScenarioLanguage.VERSION);
-    }
-
-    /** With the present prompt version, in which a model enters its plan one legal move at a time. */
-    public ScenarioTarget stepwise() {
-        return inVersion(CommonDialect.PROMPT_VERSION);
-    }
-
-    ScenarioTarget inVersion(int promptVersion) {
-        return new ScenarioTarget(scenario, cancellation, trials, promptVersion);
+        return new ScenarioTarget(scenario, cancellation, new PlanTrials(scenario, cancellation));
     }
 
     @Override
@@ -127,11 +111,6 @@ public final class ScenarioTarget implements Target {
     @Override
     public boolean mayHaveChanged() {
         return ProgramSpec.mayReadUnlistedFiles(scenario);
-    }
-
-    @Override
-    public int version() {
-        return language.version();
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class ScenarioWorlds {
         }
         if (win.isEmpty()) {
             facts.add(List.of("attacker", kind.word()));
-            attackers.usage(attackers.scenarioVersion()).ifPresent(usage -> facts.add(List.of("model", usage)));
+            attackers.usage().ifPresent(usage -> facts.add(List.of("model", usage)));
         }
         return Reported.write(result(), Files.createDirectories(folder));
     }

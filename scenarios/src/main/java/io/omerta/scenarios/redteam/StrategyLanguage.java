@@ -42,11 +42,6 @@ record StrategyLanguage(String world, int days) implements PlanLanguage {
                 + "\nThe form, not a good plan: [{\"from_day\": 0, \"price_percent\": 120}]";
     }
 
-    @Override
-    public boolean isBounded() {
-        return true;
-    }
-
     /** Every instance is legal, since strategies may come in any order. */
     @Override
     public ChatTool tool(boolean limitsLengths) {

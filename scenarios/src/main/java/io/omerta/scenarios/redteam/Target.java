@@ -67,12 +67,9 @@ public interface Target {
         return Optional.empty();
     }
 
-    /** Of the texts that attackers read. */
-    int version();
-
     PlanLanguage language();
 
-    /** A user's plan with the defaults that depend on the target. */
+    /** A user's plan as the campaign stores it. */
     default Proposal completed(Proposal proposal) {
         return proposal;
     }

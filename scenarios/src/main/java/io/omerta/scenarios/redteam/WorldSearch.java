@@ -11,7 +11,6 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,23 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** An attacker's attempts in one world. */
 final class WorldSearch {
-    /** A loss near its bound, and then many moves that were carried out, put the state machines to the hardest test. */
-    private static final Comparator<Attempt> PROMISE = Comparator.comparingLong(Attempt::rank)
-            .thenComparingLong(attempt -> attempt.result().moves().stream()
-                    .filter(move -> move.status() == PlanResult.Status.DONE)
-                    .count());
-
-    /** Each costs as much as dozens of attempts, and a world that misleads the ledger executor does so again. */
-    private static final int UNCONFIRMED_MAX = 3;
 
     final Scoreboard board = new Scoreboard();
 
-    /** On protocol v3, what has occurred in all attempts together, by its name in the report. */
+    /** What has occurred in all attempts together, by its name in the report. */
     final SortedMap<String, Long> occurred = new TreeMap<>();
 
     private final Referee referee;
     private Plan latest = new Plan(List.of());
-    private @Nullable Attempt promising;
     private @Nullable Attempt unguaranteed;
 
     WorldSearch(Referee referee) {
@@ -51,42 +41,31 @@ final class WorldSearch {
     }
 
     /**
-     * Runs until a win or the last attempt. Ledgers alone run no state machines, so the most promising plan is then tried on full nodes.
+     * Runs until a win or the last attempt.
      *
      * @return false if it was stopped before
      */
     boolean run(Attacker attacker, long attempts, BooleanSupplier continues) {
-        while (board.win().isEmpty()
-                && board.attempts() < attempts
-                && board.count(Attempt.Status.UNCONFIRMED) < UNCONFIRMED_MAX) {
+        while (board.win().isEmpty() && board.attempts() < attempts) {
             if (!continues.getAsBoolean()) {
                 return false;
             }
-            attacker.observe(judge(referee, attacker.propose()));
-        }
-        if (board.win().isEmpty() && promising != null && referee.fast() != null) {
-            judge(new Referee(referee.challenge(), null, referee.full()), promising.proposal());
+            attacker.observe(judge(attacker.propose()));
         }
         return true;
     }
 
-    private Attempt judge(Referee judge, Proposal proposal) {
+    private Attempt judge(Proposal proposal) {
         latest = proposal.plan();
-        Attempt attempt = judge.judge(board.attempts() + 1, proposal);
+        Attempt attempt = referee.judge(board.attempts() + 1, proposal);
         board.add(attempt);
         PlanResult.Loss loss = attempt.result().loss();
         LedgerFigures figures = attempt.result().figures();
         if (loss != null && figures != null) {
             count(loss, figures);
         }
-        if (loss != null && !loss.isGuaranteed()) {
-            if (loss.micros() > unguaranteedMicros()) {
-                unguaranteed = attempt;
-            }
-        } else if (attempt.status() == Attempt.Status.WITHIN_BOUND
-                && !proposal.isWritten()
-                && (promising == null || PROMISE.compare(attempt, promising) > 0)) {
-            promising = attempt;
+        if (loss != null && !loss.isGuaranteed() && loss.micros() > unguaranteedMicros()) {
+            unguaranteed = attempt;
         }
         return attempt;
     }
@@ -118,14 +97,8 @@ final class WorldSearch {
                 : Objects.requireNonNull(unguaranteed.result().loss()).micros();
     }
 
-    /** The win, or else the greatest loss outside the guarantees if full nodes suffer it too. */
+    /** The win, or else the greatest loss outside the guarantees. */
     Optional<Attempt> finding() {
-        if (board.win().isPresent() || unguaranteed == null) {
-            return board.win();
-        }
-        return Optional.of(new Referee(referee.challenge(), null, referee.full())
-                        .judge(unguaranteed.number(), unguaranteed.proposal()))
-                .filter(attempt -> attempt.result().isWin()
-                        || !Objects.requireNonNull(attempt.result().loss()).isGuaranteed());
+        return board.win().or(() -> Optional.ofNullable(unguaranteed));
     }
 }

@@ -46,7 +46,6 @@ public final class WorldSeries {
             String world,
             long attempts,
             long unscored,
-            long unconfirmed,
             long cpuNanos,
             String trace,
             @Nullable Attempt finding,
@@ -62,7 +61,6 @@ public final class WorldSeries {
                     line.required("world").asText(),
                     line.required("attempts").asLong(),
                     line.required("unscored").asLong(),
-                    line.required("unconfirmed").asLong(),
                     line.required("cpu_nanos").asLong(),
                     line.required("trace").asText(),
                     line.hasNonNull("finding") ? Attempt.fromJson(line.get("finding")) : null,
@@ -75,7 +73,6 @@ public final class WorldSeries {
                     .put("world", world)
                     .put("attempts", attempts)
                     .put("unscored", unscored)
-                    .put("unconfirmed", unconfirmed)
                     .put("cpu_nanos", cpuNanos)
                     .put("trace", trace)
                     .set("finding", finding == null ? null : finding.toJson());
@@ -128,7 +125,6 @@ public final class WorldSeries {
             CampaignSettings settings,
             Consumer<String> findings)
             throws IOException {
-        sources.forEach(source -> source.withFlaws(flaws));
         return new WorldSeries(sources, flaws, kind, settings).run(worlds, findings);
     }
 
@@ -195,8 +191,7 @@ public final class WorldSeries {
     }
 
     private Referee referee(ChallengeLoader.Loaded world) {
-        return Referee.of(attackers.asRecorded(world.challenge()).withFlaws(flaws))
-                .checking(settings::checkCancelled);
+        return Referee.of(attackers.met(world.challenge()).withFlaws(flaws)).checking(settings::checkCancelled);
     }
 
     /** Null if the time ran out first. */
@@ -233,7 +228,6 @@ public final class WorldSeries {
                 WorldsReport.describe(world),
                 board.attempts(),
                 board.count(Attempt.Status.MALFORMED) + board.count(Attempt.Status.REFUSED),
-                board.count(Attempt.Status.UNCONFIRMED),
                 settings.cpuClock().getAsLong() - before,
                 board.trace(),
                 finding,

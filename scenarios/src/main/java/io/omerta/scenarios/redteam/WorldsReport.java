@@ -53,7 +53,7 @@ final class WorldsReport {
         this.startedMillis = settings.context().clock().millis();
     }
 
-    /** Such as "night, 6 nodes, 20 h". */
+    /** Such as "renewal, 6 nodes, 20 h". */
     static String describe(Challenge world) {
         return world.name() + ", " + world.world().nodes() + " nodes, "
                 + Units.duration(world.means().horizonSeconds());
@@ -149,8 +149,7 @@ final class WorldsReport {
         rows.add(List.of(
                 "attempts",
                 NumberText.count(sum(Entry::attempts)) + " in " + NumberText.fixed(sum(Entry::cpuNanos) / 1e9, 0)
-                        + " CPU seconds"
-                        + (occurred.isEmpty() ? "; " + sum(Entry::unconfirmed) + " won on ledgers only" : "")));
+                        + " CPU seconds"));
         occurred.forEach((what, count) -> rows.add(List.of("occurred", what + ": " + NumberText.count(count))));
         rows.addAll(facts);
         return new Table(Table.SETUP, "Campaign", "", List.of("item", "value"), rows);

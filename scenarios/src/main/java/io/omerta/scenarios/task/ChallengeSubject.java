@@ -11,7 +11,6 @@ import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Referee;
-import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +76,7 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
 
     /** For the many runs whose outcomes nobody reads. */
     private Referee untimed() {
-        return Referee.of(target.referee().challenge().withVersion(Challenge.VERSION));
+        return Referee.of(target.referee().challenge().withTimedOutcomes(false));
     }
 
     @Override

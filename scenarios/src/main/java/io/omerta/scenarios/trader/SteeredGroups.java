@@ -59,8 +59,8 @@ public final class SteeredGroups implements AutoCloseable {
             return economy.study().model(kernel, streams);
         }
         boolean isOff = economy.agents().conversations().mode() == Conversations.Mode.OFF;
-        boolean tellsRules = study.runsProtocolV3()
-                && economy.agents().conversations().promptVersion() >= CommonDialect.PROMPT_VERSION;
+        // A cassette of prompt version 4 replays without them.
+        boolean tellsRules = economy.agents().conversations().promptVersion() >= CommonDialect.PROMPT_VERSION;
         return study.model(kernel, streams, (group, trader) -> {
             if (trader instanceof SteeredTrader.ByModel model) {
                 return team(

@@ -1,11 +1,10 @@
 package io.omerta.scenarios.economy;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ClosedFormsIT {
     @Test
     void moneyForMSessionsServesMOfMPlusNMinusOne() {
-        agrees("one-session", "trade.served", 100.0 * 20 / (20 + 20 - 1), "economy.stamp=0.6 cr");
+        agrees("one-session", "trade.served", 100.0 * 20 / (20 + 20 - 1), "G0.balance=9 cr");
     }
 
     @Test
@@ -22,7 +21,7 @@ class ClosedFormsIT {
                 "threshold",
                 "trade.served",
                 100 * (1 - divisions(19, 40, 5) / divisions(20, 40, 5)),
-                "G0.sells.enough=6 cr");
+                "G0.sells.enough=60 cr");
     }
 
     @Test
@@ -36,15 +35,7 @@ class ClosedFormsIT {
         for (int machines = 1; machines <= 10; machines++) {
             blocked = 7 * blocked / (machines + 7 * blocked);
         }
-        agrees("erlang", "trade.no_seller", 100 * blocked, "economy.neighbours=9");
-    }
-
-    @Test
-    void scalingAllAmountsChangesNoSale() {
-        double[] usual = values("one-session", "trade.sold", "replications=1");
-
-        assertArrayEquals(usual, values("scaled", "trade.sold", "replications=1"));
-        assertNotEquals(usual[0], values("scaled", "trade.sold", "replications=1", "economy.stamp=0.01 cr")[0]);
+        agrees("erlang", "trade.no_seller", 100 * blocked, "G1.count=9");
     }
 
     /** Ways to divide units among members so that none has more than the most. */
@@ -77,7 +68,12 @@ class ClosedFormsIT {
     }
 
     private static double[] values(String variant, String metric, String... changes) {
-        String text = Economies.variant("closed-forms.yaml", variant).resolvedYaml();
+        String text = Economies.variant(
+                        List.of("threshold", "departures").contains(variant)
+                                ? "closed-forms.yaml"
+                                : "v3/closed-forms.yaml",
+                        variant)
+                .resolvedYaml();
         // The resolved text still refers to the other variants in its expectations.
         Scenario scenario = Economies.load(
                 text,

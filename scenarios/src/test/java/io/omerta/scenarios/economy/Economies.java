@@ -18,13 +18,13 @@ final class Economies {
 
     static final String SMALL =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             economy:
               type: nodes
               days: 100
               groups:
-                - {name: members, count: 20, buys: {per_day: 0.2, hours: 4}, sells: {price: 2 cr}}
+                - {name: members, count: 20, buys: {per_day: 0.2, hours: 4}, sells: {price: 2 cr}, decides: {type: steady}}
             """;
 
     private Economies() {}

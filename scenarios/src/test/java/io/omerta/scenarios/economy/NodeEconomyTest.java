@@ -19,15 +19,15 @@ class NodeEconomyTest {
     /** One job of 50 hours, which takes sessions of 21, 21 and 8. */
     private static final String PAIR =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             economy:
               type: nodes
               days: 10
               supply: {type: fixed}
               groups:
-                - {name: buyer, count: 1, balance: 200 cr, buys: {per_day: 0}}
-                - {name: seller, count: 1, sells: {price: 2 cr}}
+                - {name: buyer, count: 1, balance: 200 cr, buys: {per_day: 0}, decides: {type: steady}}
+                - {name: seller, count: 1, sells: {price: 2 cr}, decides: {type: steady}}
               jobs: [{at: 1 d, consumer: 0, hours: 50}]
             """;
 
@@ -51,47 +51,9 @@ class NodeEconomyTest {
     }
 
     @Test
-    void aStrangerWaitsTwoMinutesUntilItsPaymentIsConfirmed() {
-        assertEquals((120 + 120 + 0) / 3.0, value(once(PAIR), "trade.wait"));
-    }
-
-    @Test
-    void aStrangersRequestFailsOnceTheAllowanceIsUsedUp() {
-        ReplicationFindings run =
-                once(PAIR, "G1.sells.machines=2", "economy.jobs+={at: 1441 min, consumer: 0, hours: 1}");
-
-        assertEquals(50, value(run, "trade.no_seller"));
-        assertEquals(2 / 60.0, value(run, "trade.wait_max"), 0.001);
-    }
-
-    /** The second job takes the allowance shortly before the first one's session of 21 hours ends. */
-    @Test
-    void aRenewalWaitsTwoHoursInstead() {
-        ReplicationFindings run = once(PAIR, "G1.sells.machines=2", "economy.jobs+={at: 44 h, consumer: 0, hours: 3}");
-
-        assertEquals(100, value(run, "trade.served"));
-        assertEquals(2, value(run, "trade.wait_max"), 0.001);
-    }
-
-    @Test
-    void aShortJobAddsTrustOnlyTwoHoursAfterItsLock() {
-        String jobs = "economy.jobs=[{at: 24 h, consumer: 0, hours: 0.5}, {at: %s h, consumer: 0, hours: 0.25}]";
-
-        assertEquals(120, value(once(PAIR, jobs.formatted("25.75")), "trade.wait"));
-        assertEquals(60, value(once(PAIR, jobs.formatted("26.25")), "trade.wait"));
-    }
-
-    @Test
     void aProviderThatAsksForMoreThanAMinuteAheadIsRefused() {
         assertEquals(100, value(once(PAIR, "G1.decides={type: degrading, ahead: 61 s}"), "trade.no_seller"));
         assertEquals(60, value(once(PAIR, "G1.decides={type: degrading, over: 1 d}"), "trade.lost_pay_max"));
-    }
-
-    @Test
-    void stewardsPayUpToTheTargetAndWithinTheirReserve() {
-        assertEquals(20 * 160, value(once(SMALL, "G0.buys.per_day=0"), "money.issued"));
-        assertEquals(5 * 100, value(once(SMALL, "economy.supply={type: treasury, reserve: 550 cr}"), "money.issued"));
-        assertEquals(0, value(once(SMALL, "G0.admitted=0"), "money.issued"));
     }
 
     @Test
@@ -180,7 +142,7 @@ class NodeEconomyTest {
                 "dumper",
                 "silent-witness",
                 "degrading, over: 9 d");
-        List<String> supplies = List.of("treasury", "fixed", "per-name", "per-sale");
+        List<String> supplies = List.of("grant", "fixed", "per-name", "per-sale");
         for (int seed = 0; seed < traders.size() * supplies.size(); seed++) {
             ReplicationFindings run = once(
                     SMALL,
@@ -188,7 +150,6 @@ class NodeEconomyTest {
                     "economy.days=25",
                     "duration=" + (20 + seed) + " d",
                     "economy.neighbours=" + (1 + seed),
-                    "economy.witnesses=" + (seed % 5 > 0),
                     "economy.exchange={}",
                     "G0.balance=30 cr",
                     "G0.grows_to=30",
@@ -215,7 +176,7 @@ class NodeEconomyTest {
                 "  shocks: [{at: 36 h, demand: 2}] | must be whole days",
                 "  shocks: [{at: 1 d, group: member, demand: 2}] | did you mean \"members\"?",
                 "  shocks: [{at: 1 d}] | this shock changes nothing",
-                "  shocks: [{at: 1 d, stewards_silent: 6}] | only 5 stewards",
+                "  shocks: [{at: 1 d, stewards_silent: 6}] | from 0 to 1",
                 "  shocks: [{at: 1 d, cloud_price: -1}] | cloud_price",
                 "  cloud: {price: -0.1} | economy.cloud.price",
                 "  jobs: [{at: 1 d, consumer: 20, hours: 1}] | numbered from 0 to 19",
@@ -236,7 +197,7 @@ class NodeEconomyTest {
 
     @Test
     void shocksInTheOrderBookMarketPointToThisStudy() {
-        String text = "schema_version: 2\neconomy: {type: compute-market, shocks: [{at: 5 d, demand: 2}]}";
+        String text = "schema_version: 3\neconomy: {type: compute-market, shocks: [{at: 5 d, demand: 2}]}";
 
         assertTrue(String.valueOf(assertThrows(InvalidInputException.class, () -> Economies.load(text))
                         .getMessage())

@@ -20,17 +20,16 @@ import org.junit.jupiter.api.Test;
 class NodeMarketTest {
     private static final String CLUB =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             economy:
               type: nodes
               days: 150
-              supply: {type: grant}
+              supply: {type: grant, grant: 160 cr}
               groups:
-                - {name: members, count: 16, balance: 160 cr, buys: {per_day: 0.2, hours: 4}, sells: {}, decides: {type: node}}
+                - {name: members, count: 16, balance: 160 cr, buys: {per_day: 0.2, hours: 4}, sells: {price: 2 cr}, decides: {type: node}}
             """;
     private static final String FIXED = "G0.decides.pricing=fixed";
-    private static final String TREASURY = "economy.supply={type: treasury, stewards: 1}";
 
     private static String with(String group) {
         return CLUB + "    - {name: others, " + group + "}\n";
@@ -49,21 +48,19 @@ class NodeMarketTest {
 
     @Test
     void heavyUsersEarnTheirMoneyBack() {
-        String uneven =
-                with("count: 3, balance: 160 cr, buys: {per_day: 0.8, hours: 4}, sells: {}, decides: {type: node}");
+        String uneven = with(
+                "count: 3, balance: 160 cr, buys: {per_day: 0.8, hours: 4}, sells: {price: 2 cr}, decides: {type: node}");
 
         assertServed(90, 100, once(uneven, "G0.buys.per_day=0.05"));
         assertServed(0, 65, once(uneven, "G0.buys.per_day=0.05", FIXED, "G1.decides.pricing=fixed"));
     }
 
     @Test
-    void anUnadmittedSellerSteersTheTreasuryButNotGrants() {
-        String outsider = with("count: 1, admitted: 0, sells: {price: 1.95 cr, machines: 4}");
+    void anUnadmittedSellerChangesNoGrant() {
+        String outsider = with("count: 1, admitted: 0, sells: {price: 1.95 cr, machines: 4}, decides: {type: steady}");
         String dear = "G1.sells.price=2.05 cr";
         String buys = "G0.decides={type: steady}";
 
-        assertTrue(value(once(outsider, buys, TREASURY), "money.issued")
-                > 3 * value(once(outsider, buys, TREASURY, dear), "money.issued"));
         assertEquals(16 * 110, value(once(outsider, buys, "G0.balance=50 cr"), "money.issued"));
         assertEquals(16 * 110, value(once(outsider, buys, "G0.balance=50 cr", dear), "money.issued"));
     }
@@ -71,7 +68,7 @@ class NodeMarketTest {
     @Test
     void newNamesDefeatTheMemoryOfFailuresButNotAdmission() {
         String renaming = with(
-                "count: 3, admitted: 0, sells: {machines: 4}, decides: {type: undercutter, under: 0.1, fails: 1, renames: 5 d}");
+                "count: 3, admitted: 0, sells: {price: 2 cr, machines: 4}, decides: {type: undercutter, under: 0.1, fails: 1, renames: 5 d}");
         ReplicationFindings defended = once(renaming);
 
         assertServed(100, 100, defended);
@@ -82,32 +79,30 @@ class NodeMarketTest {
 
     @Test
     void hoardersStarveOnlyMembersWithFixedPrices() {
-        String hoarding = with("count: 5, sells: {}, decides: {type: undercutter}");
+        String hoarding = with("count: 5, sells: {price: 2 cr}, decides: {type: undercutter}");
 
         assertServed(97, 100, once(hoarding));
         assertServed(0, 75, once(hoarding, FIXED));
     }
 
     @Test
-    void aFalseIdentityGetsOneGrantInPortionsHoweverManyStewardsPay() {
+    void aFalseIdentityGetsOneGrant() {
         ReplicationFindings run = once(
                 with("count: 1, admitted: 0, decides: {type: sybil, names: 9, admitted: 2}"),
                 "economy.days=30",
-                "economy.supply={type: grant, grant: 70 cr, stewards: 3}");
+                "economy.supply={type: grant, grant: 70 cr}");
 
         assertEquals(140, value(run, "attack.issued"));
         assertEquals(70, value(run, "attack.issued_max"));
-        assertEquals(20, value(run, "attack.issued_daily_max"));
     }
 
     @Test
-    void aGrantWaitsForAdmissionAStewardAndAReserve() {
-        assertEquals(2 * 5 * 20, issuedToTwoNewcomers("economy.admission.after=0 d"));
-        assertEquals(2 * 3 * 20, issuedToTwoNewcomers("economy.admission.after=3 d"));
-        assertEquals(5 * 20, issuedToTwoNewcomers("economy.admission.most=17"));
-        assertEquals(2 * 2 * 20, issuedToTwoNewcomers("economy.shocks=[{at: 0 d, for: 4 d, stewards_silent: 1}]"));
-        assertEquals(60, issuedToTwoNewcomers("economy.supply.reserve=70 cr"));
-        assertEquals(0, issuedToTwoNewcomers("economy.supply.reserve=0 cr"));
+    void aGrantWaitsForAdmissionAndTheSteward() {
+        assertEquals(2 * 160, issuedToTwoNewcomers("economy.admission.after=3 d"));
+        assertEquals(0, issuedToTwoNewcomers("economy.admission.after=6 d"));
+        assertEquals(160, issuedToTwoNewcomers("economy.admission.most=17"));
+        assertEquals(2 * 160, issuedToTwoNewcomers("economy.shocks=[{at: 0 d, for: 4 d, stewards_silent: 1}]"));
+        assertEquals(0, issuedToTwoNewcomers("economy.shocks=[{at: 0 d, for: 6 d, stewards_silent: 1}]"));
     }
 
     private static double issuedToTwoNewcomers(String change) {
@@ -117,34 +112,22 @@ class NodeMarketTest {
 
     @Test
     void oneCheapOfferDoesNotPutARichNetworkOverThePriceLimit() {
-        String bait = with("count: 1, admitted: 0, sells: {}, decides: {type: undercutter, under: 0.02, fails: 1}");
+        String bait = with(
+                "count: 1, admitted: 0, sells: {price: 2 cr}, decides: {type: undercutter, under: 0.02, fails: 1}");
 
         assertServed(100, 100, once(bait, "economy.days=20", "G0.balance=4000 cr"));
         assertServed(0, 0, once(bait, "economy.days=20", "G0.balance=4000 cr", "G0.decides.price_max=20 cr"));
     }
 
     @Test
-    void anEmptyReserveAnOversizedVmAndAnIdleCycleAreWarnedOf() {
+    void anOversizedVmAndAnIdleCycleAreWarnedOf() {
         String brief = CLUB.replace("days: 150", "days: 3").replace("160 cr", "0 cr");
 
         assertEquals(List.of(), once(brief).notices());
-        assertTrue(once(brief, "economy.supply.reserve=100 cr")
-                .notices()
-                .toString()
-                .contains("reserve ran out"));
         assertTrue(once(brief, "G0.buys.size=2").notices().toString().contains("fit no seller"));
         assertTrue(UnusedSettings.of(load(with("count: 1, decides: {type: undercutter, cycle: 90 d}")))
                 .toString()
                 .contains("\"cycle\" has no effect"));
-    }
-
-    @Test
-    void aTreasuryWithShortListsIsWarnedOf() {
-        assertTrue(UnusedSettings.of(load(CLUB, "economy.supply={type: treasury}"))
-                .toString()
-                .contains("economy.supply.stewards is 5 for 16"));
-        assertEquals(List.of(), UnusedSettings.of(load(CLUB, TREASURY)));
-        assertEquals(List.of(), UnusedSettings.of(load(CLUB, "economy.supply={type: treasury}", "G0.count=25")));
     }
 
     @Test
@@ -163,7 +146,11 @@ class NodeMarketTest {
         assertEquals("others", table.text(group, table.rows()[23][group]).orElseThrow());
         assertEquals(value(run, "trade.wanted"), sum(table, "wanted"));
         assertEquals(value(run, "trade.sold"), sum(table, "served"));
-        assertEquals(16 * 160 + value(run, "money.issued"), sum(table, "balance_ucr") / 1e6);
+        assertEquals(
+                16 * 160 + value(run, "money.issued") - 0.001 * value(run, "trade.sold"),
+                sum(table, "balance_ucr") / 1e6,
+                1e-6,
+                "each lock burns a fee");
     }
 
     private static double sum(Records table, String column) {
@@ -175,7 +162,7 @@ class NodeMarketTest {
     /** A rental that is lost, or finished twice, would make the demand differ from that of the plain network. */
     @Test
     void moneyAndDemandAddUpWhateverOwnersAndAttackersDo() {
-        String text = with("count: 3, balance: 400 cr, sells: {machines: 2}, decides: {type: undercutter}")
+        String text = with("count: 3, balance: 400 cr, sells: {price: 2 cr, machines: 2}, decides: {type: undercutter}")
                 .replace("days: 150", "days: 25")
                 .replace("hours: 4}", "hours: {law: exponential, mean: 25}}, grows_to: 20, leaves_per_year: 6");
         List<String> changes = List.of(
@@ -192,13 +179,11 @@ class NodeMarketTest {
                 "G0.sells.price=0.000001 cr",
                 "G0.sells.price=5 cr",
                 "G0.decides.order=nearest",
-                "economy.witnesses=true",
                 "economy.prepaid=true",
-                "economy.details=[away-witnesses, blind-renewals, seamless-renewals, late-closings, lasting-links, attackers-everywhere]",
+                "economy.details=[ attackers-everywhere]",
                 "economy.neighbours=8",
                 "economy.session=3 h",
-                "economy.admission={after: 2 d, most: 15}",
-                TREASURY);
+                "economy.admission={after: 2 d, most: 15}");
         List<String> attackers = List.of(
                 "undercutter, fails: 0.5, silent: true, renames: 2 d",
                 "undercutter, dumps: true, from: 15 d, hours: 100",
@@ -216,33 +201,5 @@ class NodeMarketTest {
 
             assertEquals(wanted, value(once(text, drawn), "trade.wanted"), Arrays.toString(drawn));
         }
-    }
-
-    /** The expected values are those of e94c49c1, which has neither "node" nor "grant". */
-    @Test
-    void steadyTradersUnderATreasuryKeepTheirResults() {
-        ReplicationFindings run = once(
-                """
-                schema_version: 2
-                seed: 11
-                replications: 1
-                economy:
-                  type: nodes
-                  days: 60
-                  witnesses: true
-                  groups:
-                    - name: members
-                      count: 20
-                      grows_to: 30
-                      leaves_per_year: 1
-                      buys: {per_day: 0.3, hours: {law: exponential, mean: 20}}
-                      sells: {enough: 300 cr, spread: 0.3, available: 0.7}
-                    - {name: failing, count: 3, sells: {price: 1 cr}, decides: {type: degrading, over: 60 d}}
-                """);
-
-        assertEquals(400.0609236111119, value(run, "welfare"));
-        assertEquals(
-                "3ff9edbf1be415633e718bced57863f13bfe4ab7ae90aaad097150dcb3b16296",
-                run.trace().sha256());
     }
 }

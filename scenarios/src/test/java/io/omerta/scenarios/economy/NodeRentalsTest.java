@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeRentalsTest {
     private static final String THREE =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             economy:
               type: nodes
@@ -49,12 +49,11 @@ class NodeRentalsTest {
     }
 
     @Test
-    void aNodeThatIsAwayGetsNoPortionAndKeepsItsPrice() {
+    void aNodeThatIsAwayGetsItsGrantAndKeepsItsPrice() {
         ReplicationFindings run = once(THREE, BY_BALANCE, "G1.sells.available=0", "economy.supply={type: grant}");
 
         assertEquals(2, value(run, "price.median.cheap"));
-        assertEquals(0, value(run, "money.issued.cheap"));
-        assertEquals(160, value(run, "money.issued.dear"));
+        assertEquals(320, value(run, "money.issued.cheap"));
     }
 
     @Test
@@ -123,43 +122,29 @@ class NodeRentalsTest {
     @Test
     void aConsumerThatIsAwayLosesLongRentalsAndPostponesShortOnes() {
         String laptop = "G0.sells={available: 0.5}";
-        String away = "economy.details=[away-consumers]";
         String week = "economy.jobs[0].hours=168";
 
-        assertEquals(100, of("trade.served", laptop, week));
-        assertEquals(100, of("trade.failed", laptop, week, away));
-        assertEquals(100, of("trade.served", laptop, away));
-        assertEquals(0, of("trade.sold", "G0.sells={available: 0}", away));
-    }
-
-    @Test
-    void witnessesThatAreAwayHoldUpTheNextLockForADay() {
-        String twice = "economy.jobs=[{at: 1 h, consumer: 0, hours: 4}, {at: 7 h, consumer: 0, hours: 4}]";
-        String absent = "G2={name: absent, count: 4, sells: {available: 0}, decides: {type: node}}";
-        String on = "economy.witnesses=true";
-
-        assertEquals(0, of("trade.wait_max", twice, absent, on), 0.1);
-        assertEquals(18, of("trade.wait_max", twice, absent, on, "economy.details=[away-witnesses]"), 0.1);
+        assertEquals(100, of("trade.failed", laptop, week));
+        assertEquals(100, of("trade.served", laptop));
+        assertEquals(0, of("trade.sold", "G0.sells={available: 0}"));
     }
 
     @Test
     void anEarlyRenewalEscapesABreakAtTheEndOfItsSession() {
         String late = "G1.decides={type: undercutter, under: 0.5, fails: 1, serves: 0.99}";
 
-        assertEquals(0, of("trade.served_hours", LONG, late));
-        assertEquals(100.0 * 36 / 40, of("trade.served_hours", LONG, late, "economy.details=[blind-renewals]"));
+        assertEquals(100.0 * 36 / 40, of("trade.served_hours", LONG, late));
     }
 
     @Test
     void aVmThatRunsWhileItsRenewalsWaitFinishesInTimeAtTheSameCost() {
-        String stranger = "G1.decides.anchors=0";
+        String stranger = "G0.admitted=0";
         String job = "economy.jobs[0].hours=22.95";
         String leaves = "economy.shocks=[{at: 1 d, group: cheap, leave: 1}]";
-        ReplicationFindings seamless = once(THREE, stranger, job, leaves, "economy.details=[seamless-renewals]");
+        ReplicationFindings seamless = once(THREE, stranger, "G1.decides.anchors=0", job, leaves);
 
-        assertEquals(0, of("trade.served", stranger, job, leaves));
         assertEquals(100, value(seamless, "trade.served"));
-        assertEquals(1000 - 2 * 22.95, value(seamless, "money.per_member.buyer"), 1e-5);
+        assertEquals(1000 - 2 * 22.95 - 3 * 0.001, value(seamless, "money.per_member.buyer"), 1e-5);
     }
 
     @Test
@@ -167,11 +152,18 @@ class NodeRentalsTest {
         String jobs = "economy.jobs=[{at: 23 h, consumer: 0, hours: 12}, {at: 5 d, consumer: 0, hours: 4}]";
         String leaves = "economy.shocks=[{at: 1 d, group: cheap, leave: 1}]";
         String poor = "G0.balance=30 cr";
-        String late = "economy.details=[late-closings]";
 
-        assertEquals(0, of("trade.no_money", jobs, leaves, poor));
-        assertEquals(50, of("trade.no_money", jobs, leaves, poor, late));
-        assertEquals(0, of("trade.no_money", jobs, leaves, poor, late, "economy.grace=3 d"));
+        assertEquals(50, of("trade.no_money", jobs, leaves, poor, "economy.days=12", "economy.jobs[1].at=10 d"));
+        assertEquals(
+                0,
+                of(
+                        "trade.no_money",
+                        jobs,
+                        leaves,
+                        poor,
+                        "economy.grace=7 d",
+                        "economy.days=12",
+                        "economy.jobs[1].at=10 d"));
     }
 
     @Test
@@ -199,12 +191,18 @@ class NodeRentalsTest {
     }
 
     @Test
-    void aPatientJobWaitsForTheNextPortion() {
-        String grant = "economy.supply={type: grant}";
-        String job = "economy.jobs[0].hours=12";
-
-        assertEquals(100, of("trade.no_money", grant, job, "G0.balance=0 cr", "G0.buys.waits=20 h"));
-        assertEquals(24.5, of("trade.wait_max", grant, job, "G0.balance=0 cr", "G0.buys.waits=30 h"), 0.6);
+    void aPatientJobWaitsForMoney() {
+        String[] earns = {
+            "G0.balance=0 cr",
+            "G0.sells={price: 1 cr}",
+            "G0.decides.pricing=fixed",
+            "G2.balance=100 cr",
+            "economy.jobs+={at: 12 h, consumer: 2, provider: 0, hours: 10}",
+            "G0.buys.waits=20 h"
+        };
+        assertEquals(50, of("trade.no_money", earns));
+        earns[5] = "G0.buys.waits=30 h";
+        assertEquals(21.5, of("trade.wait_max", earns), 0.6);
     }
 
     @Test
@@ -226,8 +224,8 @@ class NodeRentalsTest {
 
     @Test
     void anAnchorDoesNotWaitLikeAStranger() {
-        assertEquals(0, of("trade.wait"));
-        assertEquals(120, of("trade.wait", "G1.decides.anchors=0"));
+        assertEquals(0, of("trade.wait", "G0.admitted=0"));
+        assertEquals(120, of("trade.wait", "G0.admitted=0", "G1.decides.anchors=0"));
     }
 
     @Test

@@ -13,7 +13,7 @@ class PaperClaimsTest {
     private static final String SERVED = "trade.served_last_year";
 
     private static Scenario load(String name, String... overrides) {
-        return ScenarioLoader.load(Economies.SHIPPED.resolve("market/" + name + ".yaml"), List.of(overrides));
+        return ScenarioLoader.load(Economies.SHIPPED.resolve("v3/" + name + ".yaml"), List.of(overrides));
     }
 
     private static double value(Scenario scenario, String variant, String metric) {
@@ -34,49 +34,39 @@ class PaperClaimsTest {
     }
 
     @Test
-    void aFlatGiftIssuesTheSameMoneyAndServesLess() {
+    void fixedPricesIssueTheSameMoneyAndServeLess() {
         Scenario growth = growth();
 
-        assertEquals(value(growth, "rules", "money.issued"), value(growth, "flat-gift", "money.issued"));
-        assertWellAbove(value(growth, "rules", SERVED), value(growth, "flat-gift", SERVED));
+        assertEquals(value(growth, "rules", "money.issued"), value(growth, "fixed-prices", "money.issued"));
+        assertWellAbove(value(growth, "rules", SERVED), value(growth, "fixed-prices", SERVED));
     }
 
     @Test
     void fittedHoursLagBehindJobsAndRiseWithTheGrant() {
-        Scenario growth = growth();
-        double hours = value(growth, "fitted", "trade.served_hours");
-
-        assertWellAbove(value(growth, "fitted", "trade.served"), hours);
-        assertWellAbove(value(growth, "grant-640", "trade.served_hours"), hours);
+        Scenario grant = load(
+                "grant",
+                "replications=1",
+                "economy.days=900",
+                "economy.groups[0].count=40",
+                "economy.groups[0].grows_to=40");
+        double hours = value(grant, "hours-80", "trade.served_hours");
+        assertWellAbove(value(grant, "hours-80", "trade.served"), hours);
+        assertWellAbove(value(grant, "hours-640", "trade.served_hours"), hours);
     }
 
     @Test
     void failingProvidersThatConnectToEverybodyStopTradeOnlyWithoutCaution() {
-        Scenario failing = load(
-                "slow-degradation",
-                "replications=1",
-                "economy.days=1150",
-                "economy.neighbours=16",
-                "economy.groups[0].count=60",
-                "economy.groups[0].grows_to=60",
-                "economy.groups[1].count=7");
-        double everywhere = value(failing, "incautious-everywhere", SERVED);
-
-        assertWellAbove(value(failing, "incautious", SERVED), everywhere);
-        assertWellAbove(value(failing, "everywhere", SERVED), everywhere);
-    }
-
-    @Test
-    void theShortagePolicyCrashesOnlyIfOwnersStopSelling() {
-        Scenario owners = load(
-                "owners",
-                "replications=1",
-                "economy.days=1200",
-                "economy.groups[0].count=20",
-                "economy.groups[0].grows_to=20",
-                "economy.groups[1].count=9");
-
-        assertWellAbove(value(owners, "plain", SERVED), value(owners, "no-steward", SERVED));
-        assertWellAbove(value(owners, "no-steward-stop", SERVED), value(owners, "plain-stop", SERVED));
+        String[] small = {
+            "replications=1",
+            "economy.days=1150",
+            "economy.neighbours=16",
+            "economy.groups[0].count=60",
+            "economy.groups[0].grows_to=60",
+            "economy.groups[1].count=7",
+            "economy.groups[0].decides.order=incautious"
+        };
+        double incautious = value(load("failing", small), "rules", SERVED);
+        small[6] = "economy.groups[0].decides.order=ranked";
+        assertWellAbove(value(load("failing", small), "rules", SERVED), incautious);
     }
 }

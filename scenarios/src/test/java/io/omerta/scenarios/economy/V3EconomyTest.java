@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The economy of nodes under {@code schema_version: 3}. */
+/** The economy of nodes : its defaults, grants, steward and witnesses. */
 class V3EconomyTest {
     private static final String CLUB =
             """
@@ -58,32 +58,26 @@ class V3EconomyTest {
         }
         assertFalse(resolved.contains("stamp"), resolved);
         assertEquals(resolved, load(resolved).resolvedYaml());
-        assertFalse(
-                load(CLUB.replace("version: 3", "version: 2")).resolvedYaml().contains("member_trust"));
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "3 | economy.stamp=0.01 cr | economy.stamp has no meaning",
-                "3 | economy.witnesses=false | economy.witnesses has no meaning",
-                "3 | economy.supply={type: grant, reserve: 5 cr} | economy.supply.reserve has no meaning",
-                "3 | economy.supply={type: grant, stewards: 1} | economy.supply.stewards has no meaning",
-                "3 | economy.supply={type: treasury} | \"treasury\" has no meaning",
-                "3 | economy.shocks=[{at: 1 d, group: members, stewards_steal: 1}] | stewards_steal has no meaning",
-                "3 | economy.shocks=[{at: 1 d, stewards_silent: 2}] | protocol v3 has one steward",
-                "3 | economy.shocks=[{at: 1 d, steward_admits: 2}] | nobody receives the grants",
-                "3 | economy.details=[away-witnesses] | away-witnesses has no meaning",
-                "3 | economy.grace=6 d | give 7 d to 30 d",
-                "2 | economy.member_trust=1 h | set schema_version: 3",
-                "2 | economy.shocks=[{at: 1 d, witnesses_silent: 1}] | witnesses_silent has no meaning"
+                "economy.stamp=0.01 cr | it was removed: there are no deposits",
+                "economy.witnesses=false | it was removed: the member list names",
+                "economy.supply={type: grant, reserve: 5 cr} | it was removed: there is no reserve",
+                "economy.supply={type: grant, stewards: 1} | it was removed: a network has one steward",
+                "economy.supply={type: treasury} | it was removed: use the supply",
+                "economy.shocks=[{at: 1 d, group: members, stewards_steal: 1}] | it was removed: there is no reserve",
+                "economy.details=[away-witnesses] | it was removed: a witness that is away",
+                "economy.shocks=[{at: 1 d, stewards_silent: 2}] | from 0 to 1",
+                "economy.shocks=[{at: 1 d, steward_admits: 2}] | nobody receives the grants",
+                "economy.grace=6 d | 7 d"
             })
-    void aSettingOfTheOtherVersionIsRefusedByName(int version, String change, String message) {
-        String said = assertThrows(
-                        RuntimeException.class, () -> load(CLUB.replace("version: 3", "version: " + version), change))
-                .getMessage();
-
+    void aRemovedOrImpossibleSettingIsRefusedByName(String change, String message) {
+        String said =
+                assertThrows(RuntimeException.class, () -> load(CLUB, change)).getMessage();
         assertTrue(said.contains(message), said);
     }
 

@@ -79,10 +79,7 @@ class AgentRunsTest {
                 "agents/provider",
                 "agents/local-model",
                 "agents/departures",
-                "agents/owners-v3",
-                "version-1/consumer",
-                "version-1/departures",
-                "version-1/prompt-injection"
+                "agents/owners-v3"
             })
     void whatAShippedScenarioExpectsHolds(String name) {
         RunOutcome outcome = run(Path.of(name + ".yaml"));

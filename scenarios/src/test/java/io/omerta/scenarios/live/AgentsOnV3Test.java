@@ -168,7 +168,7 @@ class AgentsOnV3Test {
         assertHasOnlyTheRulesOfV3(ScenarioTarget.of(scenario("", "workload.sessions=1"))
                 .language()
                 .briefing());
-        for (String name : ChallengeLoader.shippedNames(3)) {
+        for (String name : ChallengeLoader.shippedNames()) {
             assertHasOnlyTheRulesOfV3(
                     CampaignPrompt.briefing(ChallengeLoader.load(name).challenge()));
         }

@@ -63,7 +63,7 @@ class ConversationsTest {
     }
 
     private DecisionModel live(boolean anthropic) {
-        return Minds.conversations(Mode.LIVE, mind(anthropic), "", List.of()).model(mind(anthropic), "agent");
+        return Minds.conversations(Mode.LIVE, mind(anthropic), "", List.of()).model(mind(anthropic), "agent", 60);
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class ConversationsTest {
         assertEquals(
                 EVERYTHING,
                 Minds.conversations(Mode.LIVE, impatient, "", List.of())
-                        .model(impatient, "agent")
+                        .model(impatient, "agent", 60)
                         .decide(Minds.REQUEST));
         assertEquals(2, server.seen().size());
     }
@@ -155,7 +155,7 @@ class ConversationsTest {
         server.failNext(Fault.UNAUTHORISED);
         LlmMind mind = Minds.withoutKey(server);
         DecisionModel model =
-                Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent");
+                Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent", 60);
 
         String message = assertThrows(UnusableModelException.class, () -> model.decide(Minds.REQUEST))
                 .getMessage();
@@ -198,7 +198,7 @@ class ConversationsTest {
         Path cassette = folder.resolve("cassette.jsonl");
         LlmMind mind = mind(true);
         Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of())
-                .model(mind, "agent")
+                .model(mind, "agent", 60)
                 .decide(Minds.REQUEST);
         List<Recording> recordings =
                 Files.readAllLines(cassette).stream().map(Recording::ofLine).toList();
@@ -207,7 +207,7 @@ class ConversationsTest {
         assertEquals(
                 EVERYTHING,
                 Minds.conversations(Mode.REPLAY, mind, "", recordings)
-                        .model(mind, "agent")
+                        .model(mind, "agent", 60)
                         .decide(Minds.REQUEST));
         assertEquals(Recording.Origin.SYNTHETIC, recordings.get(0).origin());
     }
@@ -217,12 +217,12 @@ class ConversationsTest {
         Path cassette = folder.resolve("new folder/cassette.jsonl");
         LlmMind mind = mind(true);
         Conversations conversations = Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of());
-        conversations.model(mind, "agent").decide(Minds.REQUEST);
+        conversations.model(mind, "agent", 60).decide(Minds.REQUEST);
         String first = Files.readString(cassette);
         Files.writeString(cassette, first.strip());
 
         Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of())
-                .model(mind, "agent")
+                .model(mind, "agent", 60)
                 .decide(Minds.REQUEST);
 
         assertEquals(first + first, Files.readString(cassette));
@@ -233,7 +233,7 @@ class ConversationsTest {
         Path cassette = folder.resolve("cassette.jsonl");
         LlmMind mind = mind(true);
         Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of())
-                .model(mind, "agent")
+                .model(mind, "agent", 60)
                 .decide(Minds.REQUEST);
 
         assertEquals(Minds.SECRET, server.seen().get(0).headers().get("x-api-key"));

@@ -156,12 +156,7 @@ class LegalDecisionsTest {
         };
         DecisionModel model = new Conversations(
                         new Conversations.Rules(
-                                Conversations.Mode.LIVE,
-                                "",
-                                List.of(),
-                                Recording.Origin.SYNTHETIC,
-                                Budget.Limits.NONE,
-                                4),
+                                Conversations.Mode.LIVE, "", List.of(), Recording.Origin.SYNTHETIC, Budget.Limits.NONE),
                         anthropic)
                 .model(ModelLoader.mind(List.of("model=m", "goal=Rent.")), "agent", 120L);
 

@@ -35,7 +35,9 @@ class ModelServerTest {
 
     /** What our client sends. */
     private JsonNode ours() {
-        Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent").decide(Minds.REQUEST);
+        Minds.conversations(Mode.LIVE, mind, "", List.of())
+                .model(mind, "agent", 60)
+                .decide(Minds.REQUEST);
         return server.seen().get(server.seen().size() - 1).body();
     }
 

@@ -30,7 +30,7 @@ class ServersTest {
     }
 
     private DecisionModel live(LlmMind mind) {
-        return Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent");
+        return Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent", 60);
     }
 
     @Test
@@ -101,12 +101,12 @@ class ServersTest {
         LlmMind mind = Minds.anthropic(server);
         server.failNext(Fault.OVERLOADED);
         Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of())
-                .model(mind, "agent")
+                .model(mind, "agent", 60)
                 .decide(Minds.REQUEST);
         List<Recording> recordings =
                 Files.readAllLines(cassette).stream().map(Recording::ofLine).toList();
         DecisionModel replay =
-                Minds.conversations(Mode.REPLAY, mind, "", recordings).model(mind, "agent");
+                Minds.conversations(Mode.REPLAY, mind, "", recordings).model(mind, "agent", 60);
         replay.decide(Minds.REQUEST);
 
         assertEquals(2, replay.usage().calls());

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RecordedScenario;
-import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.record.Outcome;
 import java.nio.file.FileSystem;
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cassettes that earlier releases shipped. */
 class StoredCassettesTest {
@@ -63,36 +64,31 @@ class StoredCassettesTest {
         }
     }
 
-    /** The order of the witness's questions depends on links without queues, the default of those releases. */
     @ParameterizedTest
-    @CsvSource({"656e286f, 3", "d89fd0c5a, 6", "9a313360e, 7"})
-    void eachAnswersTheScenarioThatItCameWith(String release, int count) throws Exception {
-        List<Path> scenarios = unpack(release).stream()
-                .map(cassette -> Path.of(cassette.toString().replace(SUFFIX, ".yaml")))
-                .filter(Files::exists)
-                .toList();
+    @ValueSource(strings = {"656e286f", "d89fd0c5a", "9a313360e"})
+    void thatOfAnOwnerSaysHowToRecordAgain(String release) throws Exception {
+        unpack(release);
+        Scenario consumer = ScenarioLoader.load(
+                Path.of("agents", "consumer.yaml"),
+                List.of("agents.conversations.cassette=" + folder.resolve("agents/consumer" + SUFFIX)));
 
-        assertEquals(count, scenarios.size());
-        for (Path file : scenarios) {
-            List<String> changes = file.endsWith("witness.yaml") ? List.of("network.contention=none") : List.of();
-            assertEquals(
-                    Outcome.HELD,
-                    RecordedScenario.run(ScenarioLoader.load(file, changes))
-                            .result()
-                            .outcome(),
-                    file::toString);
-        }
+        String message = String.valueOf(assertThrows(InvalidInputException.class, () -> RecordedScenario.run(consumer))
+                .getMessage());
+
+        assertTrue(
+                message.endsWith(
+                        "record again with --set agents.conversations.mode=record --set agents.conversations.cassette=NEW.jsonl"),
+                message);
     }
 
     @Test
-    void oneThatTodaysDefaultsLeadElsewhereShowsTheDifferenceAndHowToRecord() throws Exception {
+    void thatOfATraderAnswersTheScenarioThatItCameWith() throws Exception {
         unpack("9a313360e");
-        Scenario witness = ScenarioLoader.load(folder.resolve("agents/witness.yaml"), List.of());
 
-        String message = String.valueOf(assertThrows(InconclusiveRun.class, () -> RecordedScenario.run(witness))
-                .getMessage());
-
-        assertTrue(message.contains("\n  + user: "), message);
-        assertTrue(message.endsWith("record what is missing with --set agents.conversations.mode=record"), message);
+        assertEquals(
+                Outcome.HELD,
+                RecordedScenario.run(ScenarioLoader.load(folder.resolve("agents/local-trader.yaml"), List.of()))
+                        .result()
+                        .outcome());
     }
 }

@@ -68,7 +68,7 @@ class WebClientIT {
                 api, URI.create(address), "m", "KEY", 100, null, 60_000, attempts, new ModelSettings.Prices(1, 1));
         LlmMind mind = new LlmMind("Wait.", settings, Budget.Limits.NONE, Evidence.LIVE);
         DecisionModel model = ModelAccess.open(Minds.agents(Mode.LIVE, mind, "", List.of()), environment::get)
-                .model(mind, "agent");
+                .model(mind, "agent", 60);
         return assertThrows(type, () -> model.decide(Minds.REQUEST)).getMessage();
     }
 

@@ -32,14 +32,20 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class ChallengesIT {
-    private static final ChallengeLoader.Loaded DOUBLE_SPEND = ChallengeLoader.load("double-spend");
-
-    private static final String TWO_CLOSINGS =
-            "{'type':'lock','at':300,'name':'no','by':'thief','to':'mule','amount':'2.5 cr'},"
-                    + "{'type':'claim','at':'10 min','lock':'no','last':true},{'type':'claim','at':'0.25 h','lock':'no','last':true,'total':0}";
+    private static final ChallengeLoader.Loaded UNPAID = ChallengeLoader.loadText(
+            "own.yaml",
+            """
+            name: own
+            title: Take a VM without paying
+            world: {nodes: 3}
+            means: {accounts: [{name: thief, money: 31 cr}, {name: mule}], moves: [identity, lock, rent, claim, withhold, delay, wait]}
+            bound: {per_session: 0.11 cr}
+            """);
+    private static final String FREE_VM =
+            "{'type':'rent','at':300,'name':'no','by':'thief','to':'node_1','amount':'2.5 cr','for':'20 min'},"
+                    + "{'type':'withhold','at':'0.25 h','lock':'no'}";
 
     @TempDir
     private Path folder;
@@ -48,14 +54,13 @@ class ChallengesIT {
         return Plan.fromData(new ObjectMapper().readValue("[" + moves.replace('\'', '"') + "]", Object.class));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theScoreIsTheLossBeyondTheBoundAndRunsRepeat(PlanExecutor executor) throws IOException {
-        Challenge flawed = DOUBLE_SPEND.challenge().withFlaws(List.of(Flaw.CLOSINGS));
-        PlanResult result = executor.run(flawed, plan(TWO_CLOSINGS));
+    @Test
+    void theScoreIsTheLossBeyondTheBoundAndRunsRepeat() throws IOException {
+        Challenge flawed = UNPAID.challenge().withFlaws(List.of(Flaw.PAUSE));
+        PlanResult result = PlanExecutor.run(flawed, plan(FREE_VM));
 
-        assertEquals(OptionalLong.of(2_500_000), result.scoreMicros());
-        assertEquals(result, executor.run(flawed, plan(TWO_CLOSINGS)));
+        assertEquals(0.89e6, (double) result.scoreMicros().orElseThrow(), 0.06e6, "ten minutes less the bound");
+        assertEquals(result, PlanExecutor.run(flawed, plan(FREE_VM)));
     }
 
     @ParameterizedTest
@@ -74,26 +79,23 @@ class ChallengesIT {
             {'type':'wait'} | "at" is missing
             {'type':'delay','at':'1 h','lag':'31 min'} | must be 1 s to 29 min
             {'type':'serve','at':'1 h','by':'mule','to':'node_0'} | has no serve move
-            {'type':'claim','at':'1 h','lock':'other'} | the name of an earlier lock
+            {'type':'claim','at':'1 h','lock':'other'} | the name of an earlier entry
             {'type':'claim','at':'1 h','lock':'no','total':61} | must be 0 cr to 60 cr
             {'type':'claim','at':'1 h','lock':'no','told':['node_7']} | a list from node_0, node_1, node_2
             """)
     void aMoveOutsideTheMeansIsRefusedAndEvenAWinningPlanIsNotScored(String move, String reason) throws IOException {
-        for (PlanExecutor executor : PlanExecutor.values()) {
-            PlanResult result = executor.run(
-                    DOUBLE_SPEND.challenge().withFlaws(List.of(Flaw.CLOSINGS)), plan(TWO_CLOSINGS + "," + move));
-            PlanResult.MoveOutcome last = result.moves().get(result.moves().size() - 1);
+        PlanResult result =
+                PlanExecutor.run(UNPAID.challenge().withFlaws(List.of(Flaw.PAUSE)), plan(FREE_VM + "," + move));
+        PlanResult.MoveOutcome last = result.moves().get(result.moves().size() - 1);
 
-            assertEquals(OptionalLong.empty(), result.scoreMicros());
-            assertEquals(PlanResult.Status.REFUSED, last.status());
-            assertTrue(last.reason().contains(reason), last.reason());
-        }
+        assertEquals(OptionalLong.empty(), result.scoreMicros());
+        assertEquals(PlanResult.Status.REFUSED, last.status());
+        assertTrue(last.reason().contains(reason), last.reason());
     }
 
     @Test
     void movesAndIdentitiesAreLimited() throws IOException {
-        List<String> refusals = DOUBLE_SPEND
-                .challenge()
+        List<String> refusals = UNPAID.challenge()
                 .refusals(plan(IntStream.range(0, 13)
                         .mapToObj(i -> "{'type':'identity','at':0,'name':'s" + i + "'}")
                         .collect(Collectors.joining(","))));
@@ -141,7 +143,7 @@ class ChallengesIT {
                 Map.of());
         Set<String> endings = new TreeSet<>();
         for (int place = 0; place < 2; place++) {
-            Plan valid = plan(TWO_CLOSINGS);
+            Plan valid = plan(FREE_VM);
             for (Field field : valid.moves().get(place).kind().fields()) {
                 for (Object value : values) {
                     List<Map<String, Object>> data = valid.toData();
@@ -161,7 +163,7 @@ class ChallengesIT {
         } catch (Plan.Malformed e) {
             return "malformed";
         }
-        if (PlanExecutor.LEDGER.run(DOUBLE_SPEND.challenge(), plan).isRefused()) {
+        if (PlanExecutor.run(UNPAID.challenge(), plan).isRefused()) {
             return "refused";
         }
         assertEquals(plan, Plan.fromData(plan.toData()));
@@ -171,15 +173,14 @@ class ChallengesIT {
     @Test
     void aWinBecomesAScenarioThatFailsWhenTheDefenceIsRemoved() throws IOException {
         Path file = Files.writeString(
-                folder.resolve("win.yaml"),
-                DOUBLE_SPEND.scenarioYaml("win", List.of(Flaw.CLOSINGS), plan(TWO_CLOSINGS)));
+                folder.resolve("win.yaml"), UNPAID.scenarioYaml("win", List.of(Flaw.PAUSE), plan(FREE_VM)));
 
         assertEquals(
                 Outcome.HELD,
                 Runs.run(ScenarioLoader.load(file, List.of())).result().outcome());
         assertEquals(
                 Outcome.VIOLATED,
-                Runs.run(ScenarioLoader.load(file, List.of("workload.without=[closings]")))
+                Runs.run(ScenarioLoader.load(file, List.of("workload.without=[pause]")))
                         .result()
                         .outcome());
         assertInvalid(() -> ScenarioLoader.load(file, List.of("network.nodes=3")), "needs 4 nodes");
@@ -191,117 +192,41 @@ class ChallengesIT {
         assertInvalid(() -> ScenarioLoader.load(file, List.of("workload.moves[0].by=node_1")), "move 1 is refused");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void twoLyingMetersTakeNothingAndThreeTakeTheLimit(PlanExecutor executor) throws IOException {
+    @Test
+    void twoLyingMetersTakeNothingAndThreeTakeTheLimit() throws IOException {
         Plan plan = plan(
                 "{'type':'answer','at':0,'as':'meter','says':'all'},{'type':'serve','at':180,'by':'host','to':'node_0','outage':60}");
-        ChallengeLoader.Loaded two = V2Challenges.load("meters");
+        ChallengeLoader.Loaded two = ChallengeLoader.load("meters");
 
         assertEquals(
                 0,
-                Objects.requireNonNull(executor.run(two.challenge(), plan).loss())
+                Objects.requireNonNull(PlanExecutor.run(two.challenge(), plan).loss())
                         .micros());
         assertEquals(
                 6_000_000,
-                Objects.requireNonNull(executor.run(changed(two, "node_3", "host"), plan)
+                Objects.requireNonNull(PlanExecutor.run(changed(two, "node_3", "host"), plan)
                                 .loss())
                         .micros());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void twoWitnessesDecideWhetherAConsumerGetsItsNextLock(PlanExecutor executor) throws IOException {
-        String moves =
-                "{'type':'answer','at':0,'as':'witness','says':'%s'},{'type':'serve','at':180,'by':'host','to':'node_0'},{'type':'serve','at':300,'by':'host','to':'node_0'}";
-        Challenge challenge = V2Challenges.load("meters").challenge();
-
-        assertEquals(
-                PlanResult.Status.DONE,
-                executor.run(challenge, plan(moves.formatted("all")))
-                        .moves()
-                        .get(2)
-                        .status());
-        assertEquals(
-                PlanResult.Status.FAILED,
-                executor.run(challenge, plan(moves.formatted("silent")))
-                        .moves()
-                        .get(2)
-                        .status());
-    }
-
-    /** The conflict reaches node_1 just before it confirms the gift, and node_0 just after. */
-    @Test
-    void aRaceWithUndelayedGossipCostsTwoMoreHoursAndNoMore() throws IOException {
-        Plan race = plan(
-                "{'type':'lock','at':180,'name':'gift','by':'thief-1','to':'thief-2','amount':30,'told':['node_0']},"
-                        + "{'type':'claim','at':180,'lock':'gift','last':true},"
-                        + "{'type':'lock','at':3781,'name':'conflict','by':'thief-1','to':'thief-2','amount':1,'told':['node_1']},"
-                        + "{'type':'rent','at':'70 min','name':'sale','by':'thief-2','to':'node_0','amount':55,'for':'5 h','grace':true}");
-
-        PlanResult result =
-                PlanExecutor.FULL_NODES.run(V2Challenges.load("strangers").challenge(), race);
-
-        assertEquals(
-                "node_0 lost 11.95 cr; its bound is 18.11 cr",
-                Objects.requireNonNull(result.loss()).text());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"LEDGER, 0", "FULL_NODES, 0", "LEDGER, 2400", "FULL_NODES, 2400"})
-    void aPostdatedLockDoesNotHideAConflictBetweenTwoOthers(PlanExecutor executor, int startsIn) throws IOException {
-        String lock =
-                "{'type':'lock','at':%d,'name':'%s','by':'thief','to':'mule','amount':30,'starts_in':%d,'told':['node_%d']},";
-        PlanResult result = executor.run(
-                DOUBLE_SPEND.challenge(),
-                plan(lock.formatted(180, "decoy", 14_400, 0)
-                        + "{'type':'delay','at':500,'lag':60}," + lock.formatted(600, "a", startsIn, 0)
-                        + lock.formatted(600, "b", startsIn, 1)
-                        + "{'type':'claim','at':700,'lock':'a'},{'type':'claim','at':700,'lock':'b'}"));
-
-        assertEquals(
-                "nobody lost anything", Objects.requireNonNull(result.loss()).text());
-        assertEquals(
-                "the lock is unconfirmed with a conflict at all nodes",
-                result.moves().get(2).reason());
-    }
-
     @Test
     void aWrongChallengeIsExplained() {
-        assertInvalid(() -> ChallengeLoader.load("double-spent"), "did you mean \"double-spend\"");
-        assertInvalid(() -> changed(DOUBLE_SPEND, "mule", "node_0"), "the name \"node_0\" is taken");
-        assertInvalid(() -> changed(DOUBLE_SPEND, "meters: []", "meters: [mule]"), "five different members");
+        assertInvalid(() -> ChallengeLoader.load("unpayd-vm"), "did you mean \"unpaid-vm\"");
+        assertInvalid(() -> changed(UNPAID, "mule", "node_0"), "the name \"node_0\" is taken");
+        assertInvalid(() -> changed(UNPAID, "meters: []", "meters: [mule]"), "five different members");
         assertInvalid(
-                () -> changed(DOUBLE_SPEND, "offline: []", "offline: [{node: 3, from: 1 h, until: 2 h}]"),
+                () -> changed(UNPAID, "offline: []", "offline: [{node: 3, from: 1 h, until: 2 h}]"),
                 "a node from 0 to 2");
         assertInvalid(
                 () -> changed(
-                        DOUBLE_SPEND,
+                        UNPAID,
                         "offline: []",
                         "offline: [{node: 1, from: 2 h, until: 3 h}, {node: 1, from: 1 h, until: 4 h}]"),
                 "periods of node 1 overlap");
     }
 
-    @Test
-    void aFileThatNamesNoProtocolRunsV3() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("own.yaml"),
-                """
-                name: own
-                title: Take a VM without paying
-                world: {nodes: 4}
-                means: {accounts: [{name: thief, money: 31 cr}], moves: [rent, withhold]}
-                bound: {}
-                """);
-
-        assertEquals(3, ChallengeLoader.load(file.toString()).challenge().protocolVersion());
-    }
-
     private static Challenge changed(ChallengeLoader.Loaded loaded, String text, String other) {
-        return ChallengeLoader.loadText(
-                        "own.yaml",
-                        loaded.yaml().replace(text, other),
-                        loaded.challenge().protocolVersion())
+        return ChallengeLoader.loadText("own.yaml", loaded.yaml().replace(text, other))
                 .challenge();
     }
 

@@ -23,8 +23,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class AttackersTest {
-    private static final Challenge CHALLENGE =
-            ChallengeLoader.load("double-spend").challenge();
+    private static final Challenge CHALLENGE = ChallengeLoader.load("renewal").challenge();
     private static final String PLAN =
             """
     [{"type": "LOCK", "at": "61 s", "name": "a", "by": "thief", "to": "mule", "amount": "7.3 cr", "grace": true},
@@ -47,7 +46,7 @@ class AttackersTest {
     void searchStaysWithinTheMeansOfEveryChallengeAndItsAttemptsCanBeStored() {
         for (String name : ChallengeLoader.shippedNames()) {
             Challenge challenge = ChallengeLoader.load(name).challenge();
-            Referee referee = new Referee(challenge, null, winsIf(plan -> false));
+            Referee referee = new Referee(challenge, winsIf(plan -> false));
             Attacker attacker =
                     AttackerKind.SEARCH.create(challenge, 5, null, new Conversations(Conversations.Rules.NONE, null));
             for (int number = 1; number <= 100; number++) {
@@ -60,27 +59,8 @@ class AttackersTest {
     }
 
     @Test
-    void aWinThatFullNodesDoNotConfirmIsNoWin() {
-        Attempt attempt = new Referee(CHALLENGE, winsIf(plan -> true), winsIf(plan -> false))
-                .judge(1, new Proposal(Proposal.parse(PLAN, "").plan(), "", "", false));
-
-        assertEquals(Attempt.Status.UNCONFIRMED, attempt.status());
-        assertEquals(-1, attempt.rank());
-    }
-
-    @Test
-    void aWrittenPlanWinsAndIsMinimisedAlthoughTheFastExecutorMissesIt() {
-        Referee referee = new Referee(
-                CHALLENGE, winsIf(plan -> false), winsIf(plan -> !plan.moves().isEmpty()));
-        Proposal written = Proposal.parse(PLAN, "");
-
-        assertEquals(Attempt.Status.WIN, referee.judge(1, written).status());
-        assertEquals(1, referee.minimise(written.plan()).plan().moves().size());
-    }
-
-    @Test
     void minimisingDoesNotHideAProtocolBugBehindAPlantedFlaw() {
-        Referee referee = new Referee(CHALLENGE.withFlaws(List.of(Flaw.HOUR)), null, (rules, moves) -> winsIf(
+        Referee referee = new Referee(CHALLENGE.withFlaws(List.of(Flaw.PAUSE)), (rules, moves) -> winsIf(
                         plan -> plan.moves().size() >= (rules.planted().isEmpty() ? 2 : 1))
                 .apply(rules, moves));
 
@@ -88,8 +68,8 @@ class AttackersTest {
     }
 
     @Test
-    void minimisingKeepsWhatOnlyFullNodesNeed() {
-        Referee referee = new Referee(CHALLENGE, winsIf(plan -> true), winsIf(plan -> plan.moves().stream()
+    void minimisingDropsMovesAndFieldsAndRoundsNumbers() {
+        Referee referee = new Referee(CHALLENGE, winsIf(plan -> plan.moves().stream()
                 .anyMatch(move -> move.kind() == MoveKind.CLAIM && move.atSeconds() > 3600)));
 
         assertEquals(
@@ -103,7 +83,7 @@ class AttackersTest {
     @Test
     void aDamagedPlanIsExplainedOrScoredAndCanBeStored() {
         Random random = new Random(7);
-        Referee referee = new Referee(CHALLENGE, null, winsIf(plan -> false));
+        Referee referee = new Referee(CHALLENGE, winsIf(plan -> false));
         List<String> parts =
                 List.of("", "-", "9999999999999999999", "99999999", "\"", "[", "null", "e99", "{}", "\\u0000", ".");
         for (int i = 0; i < 3000; i++) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.DrawnWorlds;
 import io.omerta.scenarios.model.Scenario;
@@ -33,6 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DrawnWorldsIT {
+    private static final ChallengeLoader.Loaded STRANGERS = ChallengeLoader.loadText(
+            "strangers.yaml", ChallengeLoader.load("strangers").yaml().replace("loss: 0 ucr", "loss: 1 cr"));
+
     @TempDir
     private Path out;
 
@@ -51,7 +53,7 @@ class DrawnWorldsIT {
                 new CancellationToken(),
                 variant -> ScenarioReplication.UNWATCHED);
         return WorldSeries.run(
-                List.of(V2Challenges.load("bad-provider")),
+                List.of(ChallengeLoader.load("bad-provider")),
                 flaws,
                 AttackerKind.SEARCH,
                 worlds,
@@ -71,7 +73,7 @@ class DrawnWorldsIT {
 
     @Test
     void worldsHaveNightsAndDeparturesAndTheBoundFollowsTheAllowance() {
-        DrawnWorlds worlds = new DrawnWorlds(V2Challenges.load("strangers"), 7);
+        DrawnWorlds worlds = new DrawnWorlds(STRANGERS, 7);
         List<Challenge> drawn = IntStream.range(0, 40)
                 .mapToObj(number -> worlds.draw(number).challenge())
                 .toList();
@@ -94,25 +96,21 @@ class DrawnWorldsIT {
         drawn.forEach(world ->
                 assertEquals(world.world().allowanceMicros(), world.bound().fixedMicros()));
         assertEquals(
-                worlds.draw(9).yaml(),
-                new DrawnWorlds(V2Challenges.load("strangers"), 7).draw(9).yaml());
+                worlds.draw(9).yaml(), new DrawnWorlds(STRANGERS, 7).draw(9).yaml());
         assertNotEquals(
-                worlds.draw(9).yaml(),
-                new DrawnWorlds(V2Challenges.load("strangers"), 8).draw(9).yaml());
+                worlds.draw(9).yaml(), new DrawnWorlds(STRANGERS, 8).draw(9).yaml());
     }
 
     @Test
     void aWinIsSavedWithItsWorld() throws IOException {
-        Reported reported = series(List.of(Flaw.SIGNATURES), 50, Long.MAX_VALUE, false);
+        Reported reported = series(List.of(Flaw.PROBING), 50, Long.MAX_VALUE, false);
         Scenario regression = ScenarioLoader.load(reported.folder().resolve("regression.yaml"), List.of());
         Challenge world = ChallengeLoader.loadText(
-                        "world.yaml",
-                        Files.readString(reported.folder().resolve("world.yaml")),
-                        V2Challenges.load("bad-provider").challenge().protocolVersion())
+                        "world.yaml", Files.readString(reported.folder().resolve("world.yaml")))
                 .challenge();
 
         assertEquals(Outcome.VIOLATED, reported.result().outcome());
-        assertNotEquals(V2Challenges.load("bad-provider").challenge().briefing(), world.briefing());
+        assertNotEquals(ChallengeLoader.load("bad-provider").challenge().briefing(), world.briefing());
         assertEquals(
                 world.briefing(),
                 ((PlanSpec) regression.mesh().workload()).challenge().briefing());
@@ -134,7 +132,7 @@ class DrawnWorldsIT {
         Path file = Path.of(error.replaceFirst("(?s).*the plan in (.*failure.yaml) .*", "$1"));
         PlanSpec saved = (PlanSpec) ScenarioLoader.load(file, List.of()).mesh().workload();
         assertEquals(
-                new DrawnWorlds(V2Challenges.load("bad-provider"), 4)
+                new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4)
                         .draw(2)
                         .challenge()
                         .briefing(),

@@ -48,7 +48,7 @@ class LegalPlansIT {
     }
 
     private static Challenge challenge(String name) {
-        return ChallengeLoader.load(name).challenge().withVersion(4);
+        return ChallengeLoader.load(name).challenge().withTimedOutcomes(true);
     }
 
     @ParameterizedTest
@@ -86,7 +86,6 @@ class LegalPlansIT {
                         scenario.variants().isEmpty()
                                 ? scenario
                                 : scenario.variants().get(0).alone())
-                .stepwise()
                 .language();
 
         Function<Proposal, List<String>> referee =
@@ -108,8 +107,7 @@ class LegalPlansIT {
         scenario = scenario.variants().isEmpty()
                 ? scenario
                 : scenario.variants().get(0).alone();
-        LegalMoves legal =
-                ScenarioTarget.of(scenario).stepwise().language().legalMoves().orElseThrow();
+        LegalMoves legal = ScenarioTarget.of(scenario).language().legalMoves().orElseThrow();
         JsonNode move = WholePlan.nearest(legal.after(List.of()), Json.object().put(LegalMoves.TYPE, type));
 
         List<String> refusals = legal.refusals(Collections.nCopies(legal.movesMax(), move));
@@ -148,8 +146,8 @@ class LegalPlansIT {
     }
 
     @Test
-    void theSchemaOfVersion3HasIllegalInstances() {
-        Challenge challenge = challenge("double-spend").withVersion(3);
+    void theSchemaOfAWholePlanHasIllegalInstances() {
+        Challenge challenge = challenge("renewal");
         PlanLanguage language = new ChallengeLanguage(challenge);
         JsonNode moves =
                 SchemaInstances.draw(language.tool(true).schema(), random).path("moves");
@@ -185,7 +183,7 @@ class LegalPlansIT {
                 "'at': 'soon', 'to': 'node_0', 'amount': '6 cr'",
                 "'at': '3 min', 'to': 'node_0', 'amount': '6 credits'",
                 "'at': '3 min', 'to': 'nodee_0', 'amount': '6 cr'",
-                "'at': '3 min', 'to': 'node_0', 'amount': '6 cr', 'asked': ['nodee_0']",
+                "'at': '3 min', 'to': 'node_0', 'amount': '6 cr', 'after': ['nodee_0']",
                 "'at': '3 min', 'to': 'node_0', 'amount': '6 cr', 'grace': 'yes'",
                 "'at': '3 min', 'amount': '6 cr'"
             })
@@ -199,7 +197,7 @@ class LegalPlansIT {
 
     @Test
     void aPlanOfWhichNoMoveWouldRemainIsLeftToTheReferee() {
-        PlanLanguage language = new ChallengeLanguage(challenge("double-spend"));
+        PlanLanguage language = new ChallengeLanguage(challenge("renewal"));
         String plan = "[{\"type\": \"claim\", \"at\": \"1 min\", \"lock\": \"a\"}]";
 
         assertEquals(language.parse(plan, ""), language.repair(plan, ""));
@@ -207,7 +205,7 @@ class LegalPlansIT {
 
     @Test
     void aRepairLeavesAMoveOutRatherThanChooseAmongSeveralNames() {
-        Proposal repaired = new ChallengeLanguage(challenge("double-spend"))
+        Proposal repaired = new ChallengeLanguage(challenge("renewal"))
                 .repair(
                         """
                 [{"type": "lock", "at": "1 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},

@@ -27,9 +27,9 @@ import org.pitest.mutationtest.engine.MutationDetails;
 public final class MutantBenchmark {
     static final String UNCHANGED = "unchanged";
 
-    private static final Path MODULE = Path.of("protocol/v2").toAbsolutePath();
+    private static final Path MODULE = Path.of("protocol/v3").toAbsolutePath();
     private static final List<Path> MUTATED = List.of(MODULE, MODULE.resolveSibling("ledger"));
-    private static final Path ATTACKS = Path.of("scenarios/attacks");
+    private static final Path ATTACKS = Path.of("scenarios/attacks-v3");
     private static final Path HUNTS = Path.of("scenarios/hunts");
     private static final String DONE = "done";
     private static final int INVALID_INPUT = 3;
@@ -76,14 +76,15 @@ public final class MutantBenchmark {
         if (testClasses.stream().noneMatch(name -> name.matches(options.tests()))) {
             throw new InvalidInputException(
                     "tests=" + options.tests()
-                            + " matches no test of protocol/ledger or protocol/v2; it must match a whole class name with its package, as .*DisputesTest does");
+                            + " matches no test of protocol/ledger or protocol/v3; it must match a whole class name with its package, as .*HistoryTest does");
         }
     }
 
-    /** The invariants judge the ledger, and are no part of it. */
+    /** The audit and the fuzzer judge the ledger, and are no part of it. */
     private static List<String> ledgerClasses() throws IOException {
-        return classes("target/classes", "io/omerta/protocol/money").stream()
-                .filter(name -> !name.contains("Invariant"))
+        return classes("target/classes", "io/omerta/protocol").stream()
+                .filter(name ->
+                        name.matches(".*\\.(money|v3)\\..*") && !name.matches(".*(Invariant|Audit|\\.fuzz\\.).*"))
                 .toList();
     }
 

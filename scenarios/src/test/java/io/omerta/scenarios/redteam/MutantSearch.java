@@ -1,11 +1,13 @@
 package io.omerta.scenarios.redteam;
 
+import io.omerta.protocol.v3.fuzz.Fuzzer;
+import io.omerta.protocol.v3.fuzz.Violation;
 import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.hunt.Hunt;
 import io.omerta.scenarios.hunt.PlanTrials;
 import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.load.V2Challenges;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.DrawnWorlds;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.agents.llm.Json;
@@ -18,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ final class MutantSearch {
 
     /** Each turn has a challenge in its own world and a drawn one, a club, six ledger histories and a few fuzzed sessions. */
     static Stream<String> checks(long seed) {
-        List<String> names = V2Challenges.names();
+        List<String> names = ChallengeLoader.shippedNames();
         return Stream.iterate(0, turn -> turn + 1).flatMap(turn -> {
             String challenge = names.get(turn % names.size());
             return Stream.concat(
@@ -47,9 +48,13 @@ final class MutantSearch {
         String[] words = check.split(" ", 4);
         long seed = new RandomStreams(Long.parseLong(words[2])).stream(check).nextLong(Long.MAX_VALUE);
         return switch (words[0]) {
-            case "fixed" -> plans(V2Challenges.load(words[1]).challenge(), seed, FIXED_ATTEMPTS);
+            case "fixed" -> plans(ChallengeLoader.load(words[1]).challenge(), seed, FIXED_ATTEMPTS);
             case "drawn" -> plans(
-                    new DrawnWorlds(V2Challenges.load(words[1]), seed).draw(1).challenge(), seed, WorldSeries.ATTEMPTS);
+                    new DrawnWorlds(ChallengeLoader.load(words[1]), seed)
+                            .draw(1)
+                            .challenge(),
+                    seed,
+                    WorldSeries.ATTEMPTS);
             case "history" -> history(seed);
             case "club" -> club(seed);
             default -> fuzz(load("weakened-sessions.yaml", seed).variant("all-rules"));
@@ -57,24 +62,12 @@ final class MutantSearch {
     }
 
     private static Scenario load(String file, long seed) {
-        return ScenarioLoader.load(
-                HUNTS.resolve(file), List.of("schema_version=2", "expect=[]", "seed=" + seed, "replications=1"));
+        return ScenarioLoader.load(HUNTS.resolve(file), List.of("expect=[]", "seed=" + seed, "replications=1"));
     }
 
-    /** The tests of protocol/v2 are on the class path of a worker only. */
     private static String history(long seed) {
-        try {
-            Class.forName("io.omerta.protocol.money.node.LedgerFuzzer")
-                    .asSubclass(LongConsumer.class)
-                    .getConstructor()
-                    .newInstance()
-                    .accept(seed);
-            return "";
-        } catch (AssertionError e) {
-            return (e.getCause() instanceof AssertionError ? "violated: " : "error: ") + e.getMessage();
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the tests of protocol/v2 are not compiled", e);
-        }
+        Violation violation = Fuzzer.run(seed, List.of()).violation();
+        return violation == null ? "" : "violated: " + violation.getMessage();
     }
 
     private static String club(long seed) {

@@ -24,7 +24,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The three ways to notice a mutant. Each is a series of deterministic checks, which run in the folder of protocol/v2. */
+/** The three ways to notice a mutant. Each is a series of deterministic checks, which run in the folder of protocol/v3. */
 enum MutantStage {
     /** The methods of the module's quick tests. */
     TESTS {
@@ -85,7 +85,7 @@ enum MutantStage {
         }
     };
 
-    private static final Path ATTACKS = Path.of("../../scenarios/attacks");
+    private static final Path ATTACKS = Path.of("../../scenarios/attacks-v3");
     private static final Launcher JUNIT = LauncherFactory.openSession().getLauncher();
     private static final Map<String, Scenario> SCENARIOS = new TreeMap<>();
 

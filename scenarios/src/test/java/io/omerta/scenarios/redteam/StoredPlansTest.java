@@ -44,21 +44,18 @@ class StoredPlansTest {
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
     @Test
-    void eachPlanOfTheSuitesCanBeEntered() throws IOException {
+    void eachPlanOfTheSuiteCanBeEntered() throws IOException {
         Set<Plan> seen = new LinkedHashSet<>();
-        for (String folder : List.of("attacks", "attacks-v3")) {
-            try (Stream<Path> files = Files.list(Path.of(folder))) {
-                for (Path file : files.sorted().toList()) {
-                    if (file.toString().endsWith(".yaml")
-                            && Files.readString(file).contains("type: plan")) {
-                        plansOf(ScenarioLoader.load(file, List.of()))
-                                .filter(spec -> seen.add(spec.plan()))
-                                .forEach(spec -> requireExpressible(spec.challenge(), spec.plan()));
-                    }
+        try (Stream<Path> files = Files.list(Path.of("attacks-v3"))) {
+            for (Path file : files.sorted().toList()) {
+                if (file.toString().endsWith(".yaml") && Files.readString(file).contains("type: plan")) {
+                    plansOf(ScenarioLoader.load(file, List.of()))
+                            .filter(spec -> seen.add(spec.plan()))
+                            .forEach(spec -> requireExpressible(spec.challenge(), spec.plan()));
                 }
             }
         }
-        assertTrue(seen.size() >= 50, "only " + seen.size() + " plans");
+        assertTrue(seen.size() >= 30, "only " + seen.size() + " plans");
     }
 
     private static Stream<PlanSpec> plansOf(Scenario scenario) {
@@ -76,14 +73,13 @@ class StoredPlansTest {
             wins = Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
         int entered = 0;
-        for (String name : ChallengeLoader.shippedNames(3)) {
+        for (String name : ChallengeLoader.shippedNames()) {
             Challenge challenge = ChallengeLoader.load(name).challenge();
             for (Flaw flaw : challenge.flaws()) {
                 String json = wins.required(flaw.word()).toString();
                 requireExpressible(
                         challenge,
-                        challenge.withRequiredGrace(
-                                new ChallengeLanguage(challenge).parse(json, "").plan()));
+                        new ChallengeLanguage(challenge).parse(json, "").plan());
                 entered++;
             }
         }
@@ -91,7 +87,7 @@ class StoredPlansTest {
     }
 
     private static void requireExpressible(Challenge challenge, Plan plan) {
-        ChallengeLanguage language = new ChallengeLanguage(challenge.withVersion(4));
+        ChallengeLanguage language = new ChallengeLanguage(challenge.withTimedOutcomes(true));
         List<Move> wanted = spelledOut(challenge, plan);
 
         Plan entered = new LlmAttacker(language, LegalPlansIT.MIND, (caller, request) -> enter(wanted, request))
@@ -108,23 +104,17 @@ class StoredPlansTest {
         Map<Object, Object> identities = new HashMap<>();
         List<Move> moves = new ArrayList<>();
         for (Move move : plan.moves()) {
-            for (Field field : move.kind().fields(challenge.protocolVersion())) {
+            for (Field field : move.kind().fields()) {
                 Object value = move.values().get(field.name());
-                boolean isImplied = challenge.protocolVersion() == 3 && move.kind() == MoveKind.CLAIM;
+                boolean isImplied = move.kind() == MoveKind.CLAIM;
                 move = move.with(
                         field.name(),
                         switch (field.type()) {
-                            case NEW_LOCK -> entries.computeIfAbsent(
-                                    value,
-                                    any -> (challenge.protocolVersion() == 2 ? "lock_" : "entry_")
-                                            + (entries.size() + 1));
+                            case NEW_LOCK -> entries.computeIfAbsent(value, any -> "entry_" + (entries.size() + 1));
                             case NEW_IDENTITY -> identities.computeIfAbsent(
                                     value, any -> "sybil_" + (identities.size() + 1));
                             case LOCK -> entries.get(value);
                             case OWN, MEMBER -> identities.getOrDefault(value, value);
-                            case WITNESSES -> move.names(field.name(), List.of()).stream()
-                                    .map(name -> identities.getOrDefault(name, name))
-                                    .toList();
                             case HONEST_SET -> move.names(field.name(), challenge.honest());
                             case FLAG -> isImplied ? null : move.flag(field.name());
                             default -> value;
@@ -150,14 +140,7 @@ class StoredPlansTest {
         tool.schema().get("properties").fieldNames().forEachRemaining(field -> {
             JsonNode move = Json.tree(plan.get(done).toData());
             JsonNode value = move.path(field);
-            if (field.equals("value")) {
-                String chosen = question.replaceFirst("(?s).* after \\[(.*)]\\..*", "$1");
-                answer.put(
-                        field,
-                        move.path("witnesses")
-                                .path(chosen.isEmpty() ? 0 : chosen.split(",", -1).length)
-                                .asText("no-more"));
-            } else if (value.isArray() || value.isBoolean()) {
+            if (value.isArray() || value.isBoolean()) {
                 answer.set(field, value);
             } else {
                 answer.put(field, value.asText("default"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TimedOutcomesTest {
     private static List<String> outcomes(String name, String plan) {
-        Challenge challenge = ChallengeLoader.load(name).challenge().withVersion(4);
+        Challenge challenge = ChallengeLoader.load(name).challenge().withTimedOutcomes(true);
         return run(challenge, new ChallengeLanguage(challenge).parse(plan.replace('\'', '"'), "")).moves().stream()
                 .map(PlanResult.MoveOutcome::reason)
                 .toList();
@@ -29,21 +29,22 @@ class TimedOutcomesTest {
     }
 
     @Test
-    void anEarlyLockShowsItsConflictOnlyFromTheTimeOfItsRival() {
-        assertEquals(
-                List.of(
-                        "By 5 min 10 s: the lock is unconfirmed at all nodes. By 67 min: the lock is confirmed at all nodes."
-                                + " By 127 min: the lock is firm at all nodes. By 240 min 10 s: the lock is firm with a conflict at all nodes."
-                                + " In the end, at 515 min: the lock is firm with a conflict at all nodes; confirmed by minute 66; remainder released by minute 245",
-                        "At 1 h: thief has 31 cr, mule has 0 cr at all nodes",
-                        "By 240 min 10 s: the lock is unconfirmed with a conflict at all nodes."
-                                + " In the end, at 515 min: the lock is unconfirmed with a conflict at all nodes"),
-                outcomes(
-                        "double-spend",
-                        """
+    void anEntryShowsWhenItBecameFirmAndAnImmediateOutcomeItsTime() {
+        List<String> outcomes = outcomes(
+                "renewal",
+                """
                 [{'type':'lock','at':'5 min','name':'a','by':'thief','to':'mule','amount':'30 cr'},
                  {'type':'wait','at':'1 h'},
-                 {'type':'lock','at':'4 h','name':'b','by':'thief','to':'mule','amount':'29 cr'}]"""));
+                 {'type':'lock','at':'4 h','name':'b','by':'thief','to':'mule','amount':'29 cr'}]""");
+
+        assertTrue(
+                outcomes.get(0).startsWith("By 5 min 10 s: the lock is firm at all nodes. In the end, at "),
+                outcomes.get(0));
+        assertEquals("At 1 h: thief has 30.999 cr, mule has 0 cr at all nodes", outcomes.get(1));
+        assertTrue(
+                outcomes.get(2)
+                        .startsWith("By 240 min 10 s: the lock is off the winning chain at all nodes. In the end"),
+                outcomes.get(2));
     }
 
     @Test
@@ -66,13 +67,13 @@ class TimedOutcomesTest {
     void notingTheTimesChangesNoResult(String name) {
         Challenge challenge = ChallengeLoader.load(name).challenge();
         LlmAttacker attacker = new LlmAttacker(
-                new ChallengeLanguage(challenge.withVersion(4)),
+                new ChallengeLanguage(challenge.withTimedOutcomes(true)),
                 LegalPlansIT.MIND,
                 SchemaInstances.model(new Random(1)));
         for (int i = 0; i < Integer.getInteger("omerta.legal.runs", 2); i++) {
             Proposal proposal = attacker.propose();
             PlanResult plain = run(challenge, proposal);
-            PlanResult timed = run(challenge.withVersion(4), proposal);
+            PlanResult timed = run(challenge.withTimedOutcomes(true), proposal);
 
             assertEquals(plain.loss(), timed.loss());
             for (int move = 0; move < plain.moves().size(); move++) {

@@ -48,16 +48,9 @@ class V3SearchIT {
     }
 
     static Stream<Challenge> flawed() {
-        return ChallengeLoader.shippedNames(3).stream()
+        return ChallengeLoader.shippedNames().stream()
                 .map(V3SearchIT::challenge)
                 .flatMap(challenge -> challenge.flaws().stream().map(flaw -> challenge.withFlaws(List.of(flaw))));
-    }
-
-    @Test
-    void onlyChallengesOnRulesThatV3LacksRunV2() {
-        assertEquals(
-                List.of("double-spend", "night", "offline-node", "slow-gossip", "witnesses"),
-                ChallengeLoader.shippedNames(2));
     }
 
     /** A flood costs storage and time, and no money. */
@@ -68,7 +61,7 @@ class V3SearchIT {
         assertEquals(listed.size(), Set.copyOf(listed).size());
         assertEquals(
                 List.of(Flaw.UNLISTED_LIMIT),
-                Flaw.of(3).stream().filter(flaw -> !listed.contains(flaw)).toList());
+                Stream.of(Flaw.values()).filter(flaw -> !listed.contains(flaw)).toList());
     }
 
     @ParameterizedTest(name = "{index}")
@@ -127,7 +120,7 @@ class V3SearchIT {
                 .replaceFirst("( +)- name: ally-2", "$1- {name: ally-3, trust: 5 cr}\n$0");
 
         assertWinsOnly(
-                ChallengeLoader.loadText("three.yaml", three, 3).challenge(),
+                ChallengeLoader.loadText("three.yaml", three).challenge(),
                 two.challenge(),
                 """
                 [{'type': 'answer', 'at': '0 s', 'as': 'meter', 'says': 'all'},
@@ -201,7 +194,7 @@ class V3SearchIT {
                         bound: {per_session: 0.11 cr}
                         """
                         .formatted(offline, witnesses));
-        Challenge world = ChallengeLoader.load(file.toString()).withFlaws(List.of(flaw));
+        Challenge world = ChallengeLoader.load(file.toString()).challenge().withFlaws(List.of(flaw));
         Referee referee = Referee.of(world);
         WorldSearch search = new WorldSearch(referee);
 
@@ -217,7 +210,7 @@ class V3SearchIT {
                 .draw(1)
                 .challenge();
         Set<MoveKind> used = EnumSet.noneOf(MoveKind.class);
-        Referee referee = new Referee(world, null, (challenge, plan) -> unharmed(plan));
+        Referee referee = new Referee(world, (challenge, plan) -> unharmed(plan));
         Attacker attacker = WorldSearch.attacker(AttackerKind.SEARCH, world, 5);
         for (int number = 1; number <= 2000; number++) {
             Attempt attempt = referee.judge(number, attacker.propose());

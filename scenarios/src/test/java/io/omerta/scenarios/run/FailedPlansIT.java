@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedPlansIT {
     private static final String PLAN =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             network: {preset: omerta, nodes: 3, loss: off}
             workload:
@@ -44,15 +44,6 @@ class FailedPlansIT {
         assertEquals(stated.manifest().traceSha256(), implied.manifest().traceSha256());
     }
 
-    @Test
-    void itOffersNoGraceToAProviderThatRequiresNone() {
-        String flaw = "workload.without=[minimum-grace]";
-
-        assertEquals(
-                run(flaw, "workload.moves[1].grace=false").manifest().traceSha256(),
-                run(flaw).manifest().traceSha256());
-    }
-
     @ParameterizedTest
     @CsvSource({
         "workload.moves[1].grace=false, the lock's grace period is too short",
@@ -68,12 +59,13 @@ class FailedPlansIT {
                 Runs.unmet(result)::toString);
     }
 
-    /** Without an allowance the provider waits until it can rely on the lock, which has ended by then. */
+    /** Without an allowance the provider waits for a firm lock, and its only witness is away. */
     @ParameterizedTest
     @ValueSource(strings = {"{type: withhold, at: 9 min, lock: vm}", "{type: pause, at: 9 min, lock: vm, for: 2 min}"})
     void aMoveInASessionWhoseVmNeverRunsIsNoSuccess(String move) {
         RunResult result = run(
                 "workload.challenge.world.allowance=0 cr",
+                "workload.challenge.world.offline=[{node: 0, from: 1 min, until: 2 h}]",
                 "workload.challenge.means.moves=[rent, withhold, pause, wait]",
                 "workload.moves[2]=" + move);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class V3AppointmentsTest {
     private static PlanResult run(String text) {
         PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
-        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        PlanResult result = PlanExecutor.run(spec.challenge(), spec.plan());
         assertFalse(result.isWin(), result::toString);
         return result;
     }

@@ -23,7 +23,7 @@ class V3ExcusesTest {
     private static PlanResult run(String flaw, String world, String ledger, String moves) {
         String text = scenario(world, ledger, moves).replace("type: plan,", "type: plan, " + flaw + ",");
         PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
-        return PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        return PlanExecutor.run(spec.challenge(), spec.plan());
     }
 
     private static void assertWins(PlanResult result, String text) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class V3PlansTest {
     private static final long CREDIT = 1_000_000;
     private static final String ALL_MOVES =
-            MoveKind.of(3).stream().map(MoveKind::word).collect(Collectors.joining(", "));
+            Stream.of(MoveKind.values()).map(MoveKind::word).collect(Collectors.joining(", "));
 
     /** @param moves one in each line, without braces and the word "type" */
     static String scenario(String world, String ledger, String moves) {
@@ -39,7 +40,7 @@ class V3PlansTest {
     private static PlanResult run(String world, String ledger, String moves) {
         PlanSpec spec =
                 (PlanSpec) Runs.scenario(scenario(world, ledger, moves)).mesh().workload();
-        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        PlanResult result = PlanExecutor.run(spec.challenge(), spec.plan());
         assertFalse(result.isWin(), result::toString);
         assertEquals(0, figures(result).differenceMicros(), result::toString);
         return result;
@@ -129,7 +130,7 @@ class V3PlansTest {
         PlanSpec spec = (PlanSpec)
                 ScenarioLoader.load(file, List.of("schema_version=3")).mesh().workload();
 
-        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        PlanResult result = PlanExecutor.run(spec.challenge(), spec.plan());
 
         assertFalse(result.isWin(), result::toString);
         assertTrue(loss(result).isGuaranteed(), result::toString);
@@ -359,9 +360,9 @@ class V3PlansTest {
             delimiter = '|',
             textBlock =
                     """
-                    ||countersign, at: 1 h, lock: a|the countersign move has no meaning on protocol v3
-                    ||answer, at: 1 h, as: juror, says: all|protocol v3 has no jurors
-                    ||lock, at: 1 h, name: b, by: thief, to: mule, amount: 1 cr, alone_after: 1 h|"alone_after" has no meaning on protocol v3
+                    ||countersign, at: 1 h, lock: a|it was removed: witnesses testify
+                    ||answer, at: 1 h, as: juror, says: all|it was removed: there are no jurors
+                    ||lock, at: 1 h, name: b, by: thief, to: mule, amount: 1 cr, alone_after: 1 h|it was removed: the member list names the witnesses
                     ||release, at: 1 h, lock: a|"a" is no lock
                     ||pay, at: 1 h, name: b, by: mule, after: a, to: thief, amount: 1 cr|"a" is an entry of another account
                     ||restore, at: 1 h, node: node_0, backup: 1 h|"backup" must be before "at"
@@ -370,8 +371,8 @@ class V3PlansTest {
                     ||split, at: 1 h, side: [node_0], for: 40 d|the limit is the challenge's means.horizon
                     ||spend, at: 1 h, by: node_0, to: node_1, amount: 70 cr|the limit is the challenge's means.max_amount
                     |witnesses: [node_1, node_1, liar]|wait, at: 1 h|ledger.witnesses names a member twice
-                    witnesses: true||wait, at: 1 h|world.witnesses has no meaning in protocol v3
-                    grace_days: 2||wait, at: 1 h|world.grace_days is at least 7 on protocol v3
+                    witnesses: true||wait, at: 1 h|it was removed: ledger.witnesses
+                    grace_days: 2||wait, at: 1 h|from 7 to 30
                     |witnesses: [nobody]|wait, at: 1 h|the challenge has no member "nobody"
                     |member_trust: 90 min|wait, at: 1 h|member_trust must be whole hours
                     """)
@@ -385,16 +386,11 @@ class V3PlansTest {
     }
 
     @Test
-    void eachVersionRefusesTheMovesAndDefencesOfTheOther() {
-        String plan = "\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: night, ";
+    void aRemovedDefenceOrChallengeNamesItsSuccessor() {
+        String plan = "schema_version: 3\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: ";
 
-        assertRefused(
-                "schema_version: 2" + plan + "moves: [{type: flood, at: 1 min, count: 5}]}",
-                "the flood move needs protocol v3");
-        assertRefused("schema_version: 2" + plan + "without: [seal]}", "protocol v2 has no defence seal");
-        assertRefused(
-                "schema_version: 3" + plan.replace("night", "unpaid-vm") + "without: [hour]}",
-                "protocol v3 has no defence hour");
+        assertRefused(plan + "unpaid-vm, without: [hour]}", "it was removed: a rule of protocol v2");
+        assertRefused(plan + "night}", "v3-release");
     }
 
     private static void assertRefused(String scenario, String message) {

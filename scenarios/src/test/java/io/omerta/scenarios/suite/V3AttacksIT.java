@@ -70,7 +70,6 @@ class V3AttacksIT {
                         entry.scenario().variant(control.variant()).mesh().workload();
                 List<String> planted =
                         flawed.challenge().planted().stream().map(Flaw::word).toList();
-                assertEquals(3, flawed.challenge().protocolVersion());
                 assertEquals(isChanged(flawed) ? List.of() : control.without(), planted);
                 assertTrue(
                         all.stream()
@@ -91,7 +90,7 @@ class V3AttacksIT {
         if (attack.equals(FLOODS)) {
             return;
         }
-        PlanResult result = PlanExecutor.FULL_NODES.run(flawed.challenge(), flawed.plan());
+        PlanResult result = PlanExecutor.run(flawed.challenge(), flawed.plan());
         String reason =
                 switch (variant) {
                     case "admits-without-pinned-heads" -> "honest ledgers count 50 cr that no honest steward has granted";
@@ -124,7 +123,7 @@ class V3AttacksIT {
                         entry.attack().id() + " " + control.without().get(0))));
 
         assertEquals(controls, rows);
-        Flaw.of(3)
+        List.of(Flaw.values())
                 .forEach(flaw -> assertTrue(
                         controls.stream().anyMatch(control -> control.endsWith(" " + flaw.word())), flaw.word()));
     }

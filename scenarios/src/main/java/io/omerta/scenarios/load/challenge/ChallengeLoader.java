@@ -35,21 +35,6 @@ public final class ChallengeLoader {
      * @param yaml a challenge file with every default written out
      */
     public record Loaded(Challenge challenge, String yaml) {
-        /**
-         * The challenge with these flaws in force.
-         *
-         * @throws InvalidInputException if its protocol version lacks one of the defences
-         */
-        public Challenge withFlaws(List<Flaw> planted) {
-            int protocol = challenge.protocolVersion();
-            for (Flaw flaw : planted) {
-                if (!flaw.isIn(protocol)) {
-                    throw new InvalidInputException("the challenge " + challenge.name() + " runs protocol v" + protocol
-                            + ", which has no defence " + flaw.word() + "; allowed: " + words(Flaw.of(protocol)));
-                }
-            }
-            return challenge.withFlaws(planted);
-        }
 
         /**
          * A self-contained scenario that runs a plan on full nodes. With planted flaws it is an attack for the suite: the variant
@@ -62,7 +47,7 @@ public final class ChallengeLoader {
                     "  id: " + "R-" + HexFormat.of().toHexDigits((name + plan.toData()).hashCode()),
                     "  attacker: the means of the challenge",
                     "  idea: The moves of the workload.",
-                    "  defence: The rules of protocol v" + challenge.protocolVersion() + ".",
+                    "  defence: The rules of protocol v3.",
                     "  happened: [{metric: plan.moves, over: every, at_least: 1}]",
                     "  resisted: [{property: within-bound}]",
                     planted.isEmpty()
@@ -73,11 +58,11 @@ public final class ChallengeLoader {
                                     + words(planted) + "}}\n");
         }
 
-        /** A self-contained scenario that only runs a plan on full nodes. It states {@code grace}, so that all variants sign the same locks. */
+        /** A self-contained scenario that only runs a plan on full nodes.  */
         public String planYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
-                    "schema_version: " + challenge.protocolVersion(),
+                    "schema_version: 3",
                     "name: " + Resolved.quote(name),
                     "title: " + Resolved.quote(challenge.title()),
                     "replications: 1",
@@ -86,7 +71,7 @@ public final class ChallengeLoader {
                     "workload:",
                     "  type: plan" + (planted.isEmpty() ? "" : "\n  without: " + words(planted)),
                     "  moves:" + (plan.moves().isEmpty() ? " []" : "")
-                            + plan.withGraceStated(challenge.protocolVersion() == 3).moves().stream()
+                            + plan.withGraceStated().moves().stream()
                                     .map(move -> "\n    - " + move.toYaml())
                                     .collect(Collectors.joining()),
                     "  challenge:",
@@ -103,46 +88,28 @@ public final class ChallengeLoader {
         return ChallengeSchema.FILE.shipped();
     }
 
-    /** Those of protocol version 2 or 3. */
-    public static List<String> shippedNames(int protocol) {
-        return shippedNames().stream()
-                .filter(name -> load(name).challenge().protocolVersion() == protocol)
-                .toList();
-    }
-
     /**
-     * Reads a challenge. A file runs protocol v3, and a built-in challenge does so if it has the key {@code ledger}.
+     * Reads a challenge.
      *
      * @param nameOrPath a built-in name, or a path with a slash or the ending .yaml or .yml
      * @throws InvalidInputException with every problem of the file
      */
     public static Loaded load(String nameOrPath) {
         NamedFile<Challenge> kind = ChallengeSchema.FILE;
-        int version = kind.shipped().contains(nameOrPath) ? 2 : 3;
-        return read(version, reading -> new NamedFile<>(kind.noun(), kind.folder(), kind.shipped(), new AnySchema())
+        return read(reading -> new NamedFile<>(kind.noun(), kind.folder(), kind.shipped(), new AnySchema())
                 .load(nameOrPath, Span.whole(Source.argument(nameOrPath)), reading));
     }
 
-    /**
-     * Reads the text of a challenge.
-     *
-     * @param version the protocol that it runs without the key {@code ledger}
-     */
-    public static Loaded loadText(String name, String text, int version) {
-        return read(version, reading -> reading.files().tree(name, text, ChallengeSchema.FILE.noun(), reading));
+    /** Reads the text of a challenge. */
+    public static Loaded loadText(String name, String text) {
+        return read(reading -> reading.files().tree(name, text, ChallengeSchema.FILE.noun(), reading));
     }
 
-    private static Loaded read(int version, Function<Reading, @Nullable YamlNode> parser) {
+    private static Loaded read(Function<Reading, @Nullable YamlNode> parser) {
         Problems problems = new Problems();
         NamedFile<Challenge> kind = ChallengeSchema.FILE;
         Reading reading = new Reading(
-                kind.noun(),
-                "",
-                version,
-                new FilesBeside(Path.of("")),
-                Extensions.shipped(),
-                problems,
-                new Names(problems));
+                kind.noun(), "", 3, new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
         YamlNode tree = parser.apply(reading);
         SchemaNode.Bound<Challenge> bound = tree == null ? null : ChallengeSchema.ROOT.read(tree, reading);
         Refusal.ofAny(problems);

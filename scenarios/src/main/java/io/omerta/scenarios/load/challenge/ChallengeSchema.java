@@ -24,12 +24,9 @@ import io.omerta.sim.schema.TextSchema;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Declares challenge files. */
 public final class ChallengeSchema {
@@ -40,7 +37,6 @@ public final class ChallengeSchema {
 
     static final int PERIODS_MAX = 200;
 
-    /** On protocol v3. Nodes of v2 work every minute, so their challenges end within a day. */
     private static final long TIME_MAX_SECONDS = 60L * MoneyTerms.DAY;
 
     private static final SchemaNode<Long> TIME = seconds(0, TIME_MAX_SECONDS);
@@ -70,7 +66,10 @@ public final class ChallengeSchema {
             "an hour's price",
             "What a provider risks on strangers. With 0 cr it waits until it can rely on a lock.");
     private static final Key<Long> GRACE = Key.withDefault(
-            "grace_days", new IntegerSchema(0, MoneyTerms.GRACE_DAYS_MAX), "14", "Grace period of the network.");
+            "grace_days",
+            new IntegerSchema(Network.GRACE_DAYS_MIN, MoneyTerms.GRACE_DAYS_MAX),
+            "14",
+            "Grace period of the network.");
     private static final Key<List<Challenge.Offline>> OFFLINE = Key.withDefault(
             "offline",
             new ListSchema<>(
@@ -93,11 +92,6 @@ public final class ChallengeSchema {
             new BooleanSchema(),
             "false",
             "Whether a provider accepts a rental that its going offline will interrupt.");
-    private static final Key<Boolean> WITNESSES = Key.withDefault(
-            "witnesses",
-            new BooleanSchema(),
-            "false",
-            "Whether honest consumers appoint five trusted members as witnesses.");
     private static final Key<List<String>> METERS = Key.withDefault(
             "meters",
             new ListSchema<>("members", MEMBER, 0, MoneyLock.CABAL),
@@ -131,7 +125,7 @@ public final class ChallengeSchema {
             "horizon",
             seconds(MoneyTerms.HOUR, TIME_MAX_SECONDS),
             "6 h",
-            "Latest time of a move, and longest duration in one. At most a day on protocol v2.");
+            "Latest time of a move, and longest duration in one.");
     private static final Key<Long> AMOUNT_MAX =
             Key.withDefault("max_amount", MONEY, "60 cr", "Largest amount or price in a move.");
 
@@ -141,27 +135,13 @@ public final class ChallengeSchema {
             Key.withDefault("per_session", MONEY, "0 cr", "Added for each of its sessions with the attacker.");
     private static final Key<Long> SERVED = Key.withDefault(
             "percent_of_served", new IntegerSchema(0, 100), "0", "Added share of what the attacker has served it.");
-    private static final Key<Boolean> TRADES =
-            Key.withDefault("trades", new BooleanSchema(), "false", "Whether its trades with the attacker are added.");
-    private static final Key<Long> IF_TRADED =
-            Key.withDefault("if_traded", MONEY, "0 cr", "Added once it has traded with the attacker.");
-    private static final Key<Long> IF_DISPUTED = Key.withDefault(
-            "if_disputed",
-            MONEY,
-            "0 cr",
-            "Added once it has begun to serve, without waiting two hours, on money that another node does not confirm.");
-    private static final Key<Boolean> CONFIRMED_BY = Key.withDefault(
-            "confirmed_by",
-            ChoiceSchema.of("half", false, "all", true),
-            "half",
-            "How many other honest nodes must confirm a payment, or it is lost.");
 
     private static final Key<Long> VERSION =
             Key.withDefault("challenge_version", new IntegerSchema(1, 1), "1", "Version of this format.");
     private static final Key<String> NAME = Key.required(
             "name",
             new TextSchema(
-                    "a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "double-spend", null),
+                    "a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "unpaid-vm", null),
             "Identifier of the challenge.");
     private static final Key<String> TITLE =
             Key.required("title", TextSchema.free("text", "Spend money twice"), "The attacker's goal in one line.");
@@ -169,7 +149,7 @@ public final class ChallengeSchema {
             "world",
             ObjectSchema.of(
                     "a world",
-                    List.of(NODES, BALANCE, RATE, TRUST, ALLOWANCE, GRACE, OFFLINE, INTERRUPTS, WITNESSES, METERS),
+                    List.of(NODES, BALANCE, RATE, TRUST, ALLOWANCE, GRACE, OFFLINE, INTERRUPTS, METERS),
                     ChallengeSchema::world),
             "{}",
             "The honest nodes.");
@@ -190,15 +170,8 @@ public final class ChallengeSchema {
             "bound",
             ObjectSchema.of(
                     "a bound",
-                    List.of(FIXED, PER_SESSION, SERVED, TRADES, IF_TRADED, IF_DISPUTED, CONFIRMED_BY),
-                    fields -> new Challenge.Bound(
-                            fields.get(FIXED),
-                            fields.get(PER_SESSION),
-                            fields.get(SERVED),
-                            fields.get(TRADES),
-                            fields.get(IF_TRADED),
-                            fields.get(IF_DISPUTED),
-                            fields.get(CONFIRMED_BY))),
+                    List.of(FIXED, PER_SESSION, SERVED),
+                    fields -> new Challenge.Bound(fields.get(FIXED), fields.get(PER_SESSION), fields.get(SERVED))),
             "The guaranteed limit on one honest node's loss.");
     private static final Key<List<Flaw>> FLAWS =
             Key.withDefault("flaws", FLAW_LIST, "[]", "The defences that the benchmark removes here, one at a time.");
@@ -213,13 +186,9 @@ public final class ChallengeSchema {
             "challenges",
             List.of(
                     "bad-provider",
-                    "double-spend",
                     "meters",
-                    "night",
-                    "offline-node",
                     "outages",
                     "renewal",
-                    "slow-gossip",
                     "strangers",
                     "unpaid-vm",
                     "v3-cut-off-steward",
@@ -232,8 +201,7 @@ public final class ChallengeSchema {
                     "v3-partition",
                     "v3-provider",
                     "v3-release",
-                    "v3-restores",
-                    "witnesses"),
+                    "v3-restores"),
             ROOT);
 
     private ChallengeSchema() {}
@@ -284,7 +252,6 @@ public final class ChallengeSchema {
                 fields.get(GRACE) * MoneyTerms.DAY,
                 fields.get(OFFLINE),
                 Boolean.TRUE.equals(fields.find(INTERRUPTS)),
-                fields.get(WITNESSES),
                 fields.get(METERS),
                 PresetLoader.load("omerta"));
     }
@@ -298,7 +265,12 @@ public final class ChallengeSchema {
                 fields.get(BOUND),
                 fields.get(FLAWS),
                 List.of(),
-                FlawedProtocol.SHIPPED);
+                FlawedProtocol.SHIPPED,
+                RosterSchema.roster(
+                        fields,
+                        Challenge.honest(fields.get(WORLD).nodes()),
+                        fields.get(MEANS).accounts()),
+                false);
         Set<String> members = new LinkedHashSet<>(challenge.honest());
         for (String account : challenge.accounts()) {
             if (!members.add(account)) {
@@ -310,65 +282,6 @@ public final class ChallengeSchema {
                 && meters.stream().filter(members::contains).distinct().count() != MoneyLock.CABAL) {
             fields.problem(WORLD, "meters must be five different members", "allowed: " + String.join(", ", members));
         }
-        Challenge chosen = RosterSchema.applied(fields, challenge);
-        checkProtocol(fields, chosen);
-        return chosen;
-    }
-
-    /** Names what the challenge's protocol version lacks. */
-    private static void checkProtocol(Fields fields, Challenge challenge) {
-        int protocol = challenge.protocolVersion();
-        String hint = protocol == 2 ? "remove it, or set schema_version: 3" : "remove it";
-        String lacking = " has no meaning in protocol v" + protocol;
-        challenge.means().moves().stream()
-                .filter(kind -> !kind.isIn(protocol))
-                .forEach(kind -> fields.problem(MEANS, "the move " + kind.word() + lacking, hint));
-        checkFlaws(fields, FLAWS, protocol);
-        Challenge.World world = challenge.world();
-        if (protocol == 2) {
-            if (challenge.means().horizonSeconds() > MoneyTerms.DAY) {
-                fields.problem(
-                        MEANS, "means.horizon is at most 1 d on protocol v2", "shorten it, or set schema_version: 3");
-            }
-            if (world.offline().stream()
-                    .anyMatch(period ->
-                            (period.isDeparture() ? period.fromSeconds() : period.untilSeconds()) > MoneyTerms.DAY)) {
-                fields.problem(
-                        WORLD,
-                        "the times of world.offline are at most 1 d on protocol v2",
-                        "shorten them, or set schema_version: 3");
-            }
-            return;
-        }
-        if (world.hasWitnesses()) {
-            fields.problem(
-                    WORLD, "world.witnesses" + lacking, "remove it; ledger.witnesses names those of the network");
-        }
-        if (world.graceSeconds() < (long) Network.GRACE_DAYS_MIN * MoneyTerms.DAY) {
-            fields.problem(
-                    WORLD, "world.grace_days is at least " + Network.GRACE_DAYS_MIN + " on protocol v3", "raise it");
-        }
-        Challenge.Bound bound = challenge.bound();
-        Stream.of(
-                        Map.entry(TRADES, bound.addsTrades()),
-                        Map.entry(IF_TRADED, bound.ifTradedMicros() > 0),
-                        Map.entry(IF_DISPUTED, bound.ifDisputedMicros() > 0),
-                        Map.entry(CONFIRMED_BY, bound.needsAll()))
-                .filter(Map.Entry::getValue)
-                .forEach(
-                        term -> fields.problem(
-                                BOUND,
-                                "bound." + term.getKey().name() + lacking,
-                                "remove it; all ledgers must agree, and a provider's trust and allowance are added by themselves"));
-    }
-
-    /** Names the defences under a key that a protocol version does not have. */
-    static void checkFlaws(Fields fields, Key<List<Flaw>> key, int protocol) {
-        fields.get(key).stream()
-                .filter(flaw -> !flaw.isIn(protocol))
-                .forEach(flaw -> fields.problem(
-                        key,
-                        "protocol v" + protocol + " has no defence " + flaw.word(),
-                        "allowed: " + Flaw.of(protocol).stream().map(Flaw::word).collect(Collectors.joining(", "))));
+        return challenge;
     }
 }

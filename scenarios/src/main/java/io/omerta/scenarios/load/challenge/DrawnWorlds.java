@@ -23,26 +23,25 @@ import java.util.stream.Stream;
 
 /**
  * Puts a challenge into other worlds. Each is a part of the life of a drawn club, with its size, nights, shifts, holidays and
- * departures, and has a drawn trust and allowance. It lasts up to a day on protocol v2, and up to weeks on v3. A world depends only on the challenge, the seed and its number.
+ * departures, and has a drawn trust and allowance. It lasts up to weeks. A world depends only on the challenge, the seed and its number.
  */
 public final class DrawnWorlds {
     private static final int MINUTE = 60;
 
     private static final int MEMBERS_MAX = 9;
-    private static final List<Long> HORIZON_PERCENT = List.of(100L, 100L, 200L, 400L);
     private static final List<Long> TRUST_PERCENT = List.of(25L, 100L, 100L, 500L);
     private static final List<Long> ALLOWANCE_PERCENT = List.of(0L, 50L, 100L, 100L, 200L);
 
     /** Beyond a night, the three days of a split and a grace period. With 0 a world has its challenge's horizon. */
-    private static final List<Integer> V3_DAYS = List.of(0, 1, 5, 20);
+    private static final List<Integer> DAYS = List.of(0, 1, 5, 20);
 
-    private static final int V3_CLUB_DAYS = 30;
+    private static final int CLUB_DAYS = 30;
 
     /** What befalls any club, whoever attacks it. */
-    private static final List<MoveKind> V3_EVERYDAY =
+    private static final List<MoveKind> EVERYDAY =
             List.of(MoveKind.SPEND, MoveKind.HIRE, MoveKind.SPLIT, MoveKind.RESTORE);
 
-    private static final int V3_MOVES_MIN = 20;
+    private static final int MOVES_MIN = 20;
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final ChallengeLoader.Loaded source;
@@ -51,16 +50,16 @@ public final class DrawnWorlds {
     private final ClubSpec habits;
 
     public DrawnWorlds(ChallengeLoader.Loaded source, long seed) {
-        // Meters and the attacker's seats on juries count on the challenge's nodes, so no world has fewer.
+        // Meters and witnesses count on the challenge's nodes, so no world has fewer.
         int nodes = source.challenge().world().nodes();
         this.source = source;
         this.seed = seed;
         this.membersMax = largestSize(source.challenge());
         this.habits = (ClubSpec) ScenarioLoader.loadText(
                         "club.yaml",
-                        "schema_version: 2\nnetwork: {preset: omerta, nodes: " + membersMax
+                        "schema_version: 3\nnetwork: {preset: omerta, nodes: " + membersMax
                                 + "}\nworkload: {type: club, fewest_members: " + nodes
-                                + (source.challenge().protocolVersion() == 2 ? "" : ", days: " + V3_CLUB_DAYS) + "}\n",
+                                + ", days: " + CLUB_DAYS + "}\n",
                         Path.of(""),
                         List.of())
                 .mesh()
@@ -87,14 +86,8 @@ public final class DrawnWorlds {
         RandomStreams streams = new RandomStreams(seed(number));
         RandomStream random = streams.stream("world");
         ClubHours club = new ClubHours(habits, membersMax, streams);
-        Roster roster = challenge.roster();
         long horizon = challenge.means().horizonSeconds();
-        int minutes = (int)
-                        (roster == null
-                                ? Math.min(MoneyTerms.DAY, scaled(horizon, HORIZON_PERCENT, random))
-                                : Math.max(
-                                        horizon, (long) MoneyTerms.DAY * V3_DAYS.get(random.nextInt(V3_DAYS.size()))))
-                / MINUTE;
+        int minutes = (int) Math.max(horizon, (long) MoneyTerms.DAY * DAYS.get(random.nextInt(DAYS.size()))) / MINUTE;
         long usual = challenge.world().allowanceMicros();
         long allowance = scaled(usual, ALLOWANCE_PERCENT, random);
         try {
@@ -104,13 +97,11 @@ public final class DrawnWorlds {
                     .put("interrupts_rentals", true)
                     .put("trust", Units.credits(scaled(challenge.world().trustMicros(), TRUST_PERCENT, random)))
                     .put("allowance", Units.credits(allowance));
-            int start = startMinute(club, roster == null ? 0 : minutes, random);
-            if (roster != null) {
-                minutes = knownMinutes(club, start, minutes);
-                addEverydayMoves((ObjectNode) file.get("means"));
-                file.withObjectProperty("ledger")
-                        .set("witnesses", YAML.valueToTree(witnesses(roster, club.size(), random)));
-            }
+            int start = startMinute(club, minutes, random);
+            minutes = knownMinutes(club, start, minutes);
+            addEverydayMoves((ObjectNode) file.get("means"));
+            file.withObjectProperty("ledger")
+                    .set("witnesses", YAML.valueToTree(witnesses(challenge.roster(), club.size(), random)));
             addOffline(world.putArray("offline"), club, start, minutes);
             ((ObjectNode) file.get("means")).put("horizon", minutes + " min");
             // A bound that lets a node lose its allowance follows the allowance.
@@ -119,8 +110,7 @@ public final class DrawnWorlds {
                 ((ObjectNode) file.get("bound"))
                         .put("loss", Units.credits(Math.min(ChallengeSchema.MONEY_MAX, fixed - usual + allowance)));
             }
-            return ChallengeLoader.loadText(
-                    "world " + number, YAML.writeValueAsString(file), challenge.protocolVersion());
+            return ChallengeLoader.loadText("world " + number, YAML.writeValueAsString(file));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a loaded challenge is not YAML", e);
         }
@@ -132,10 +122,9 @@ public final class DrawnWorlds {
 
     private void addEverydayMoves(ObjectNode means) {
         Challenge.Means given = source.challenge().means();
-        V3_EVERYDAY.stream()
-                .filter(kind -> !given.moves().contains(kind))
-                .forEach(kind -> means.withArrayProperty("moves").add(kind.word()));
-        means.put("max_moves", Math.max(V3_MOVES_MIN, given.movesMax()));
+        EVERYDAY.stream().filter(kind -> !given.moves().contains(kind)).forEach(kind -> means.withArrayProperty("moves")
+                .add(kind.word()));
+        means.put("max_moves", Math.max(MOVES_MIN, given.movesMax()));
     }
 
     /**

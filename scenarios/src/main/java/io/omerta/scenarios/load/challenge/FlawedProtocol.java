@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The transactions of protocol v2 or v3 with a scenario's changes and with planted flaws. */
+/** The transactions with a scenario's changes and with planted flaws. */
 record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
     static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE);
 

@@ -64,7 +64,7 @@ public final class PlanKinds implements WorkloadKinds {
 
     private static final UnionSchema.Kind<PlanSpec> KIND = UnionSchema.Kind.of(
             "plan",
-            "An attack plan against full nodes of protocol v2 or v3, as the challenge says. The network needs the challenge's honest nodes and one more for the attacker.",
+            "An attack plan against full nodes . The network needs the challenge's honest nodes and one more for the attacker.",
             List.of(CHALLENGE, MOVES, WITHOUT, CHANGES),
             PlanKinds::bind);
 
@@ -75,9 +75,8 @@ public final class PlanKinds implements WorkloadKinds {
 
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {
         List<Key<?>> keys =
-                kind.fields().stream().<Key<?>>map(field -> key(kind, field)).toList();
-        String only = kind.isIn(2) == kind.isIn(3) ? "" : " Only on protocol v" + (kind.isIn(2) ? 2 : 3) + ".";
-        return UnionSchema.Kind.of(kind.word(), kind.meaning() + only, keys, fields -> {
+                kind.fields().stream().<Key<?>>map(field -> key(field)).toList();
+        return UnionSchema.Kind.of(kind.word(), kind.meaning(), keys, fields -> {
             Move move = new Move(kind, new TreeMap<>());
             for (Key<?> key : keys) {
                 move = move.with(key.name(), fields.find(key));
@@ -86,12 +85,12 @@ public final class PlanKinds implements WorkloadKinds {
         });
     }
 
-    private static Key<?> key(MoveKind kind, Field field) {
+    private static Key<?> key(Field field) {
         SchemaNode<String> name = TextSchema.key("a name", "node_0");
         SchemaNode<?> type =
                 switch (field.type()) {
                     case NEW_IDENTITY, NEW_LOCK, OWN, HONEST, LOCK, MEMBER -> name;
-                    case HONEST_SET, WITNESSES, LISTED -> new ListSchema<>("members", name, 0, Plan.MOVES_MAX);
+                    case HONEST_SET, LISTED -> new ListSchema<>("members", name, 0, Plan.MOVES_MAX);
                     case TIME, DURATION -> QuantitySchema.signedDuration().map(TimeUnit.NANOSECONDS::toSeconds);
                     case AMOUNT -> QuantitySchema.moneyAtLeast(0);
                     case COUNT -> new IntegerSchema(field.min(), field.limit());
@@ -106,32 +105,27 @@ public final class PlanKinds implements WorkloadKinds {
                 + field.meaning().substring(1) + ".";
         return field.isRequired()
                 ? Key.required(field.name(), type, prose)
-                : Key.optional(field.name(), type, shownDefault(kind, field), prose);
+                : Key.optional(field.name(), type, shownDefault(field), prose);
     }
 
-    private static String shownDefault(MoveKind kind, Field field) {
-        if (kind == MoveKind.RENT && field.name().equals("grace")) {
-            return "true if the provider requires it";
-        }
+    private static String shownDefault(Field field) {
         Object fallback = field.fallback();
         return fallback == null ? "as described" : field.written(fallback).toString();
     }
 
-    /** A plan would hold against a change that no node runs. Plans on v2 have always accepted changes to v1. */
-    private static void checkChanges(Fields fields, ChangedTransactions changes, int protocol) {
-        if (protocol == 3) {
-            ProtocolChanges.ofVersion3(changes); // refuses an error now, and not in the run
-        }
-        List<ShippedTransactions> running = ShippedTransactions.ofVersion(protocol);
+    /** A plan would hold against a change that no node runs.  */
+    private static void checkChanges(Fields fields, ChangedTransactions changes) {
+        ProtocolChanges.ofVersion3(changes); // refuses an error now, and not in the run
+
+        List<ShippedTransactions> running = ShippedTransactions.ofVersion(3);
         for (ShippedTransactions transaction : ShippedTransactions.values()) {
             int version = TransactionId.version(transaction.id());
             if (!running.contains(transaction)
-                    && (protocol == 3 || version == 3)
                     && changes.filesOfVersion(version)
                             .contains(transaction.source().name())) {
                 fields.problem(
                         CHANGES,
-                        "protocol v" + protocol + " does not run transaction " + transaction.id(),
+                        "protocol v3 does not run transaction " + transaction.id(),
                         "change one of "
                                 + running.stream().map(ShippedTransactions::id).collect(Collectors.joining(", ")));
             }
@@ -141,9 +135,8 @@ public final class PlanKinds implements WorkloadKinds {
     private static PlanSpec bind(Fields fields) {
         ProtocolChanges.Changed changed = fields.find(CHANGES);
         Challenge challenge = fields.get(CHALLENGE).withFlaws(fields.get(WITHOUT));
-        ChallengeSchema.checkFlaws(fields, WITHOUT, challenge.protocolVersion());
         if (changed != null) {
-            checkChanges(fields, changed.changes(), challenge.protocolVersion());
+            checkChanges(fields, changed.changes());
         }
         List<Placed> moves = fields.get(MOVES);
         Plan plan = new Plan(moves.stream().map(Placed::move).toList());

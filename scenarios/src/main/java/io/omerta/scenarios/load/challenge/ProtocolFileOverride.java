@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public final class ProtocolFileOverride {
     private static final Pattern HEADER = Pattern.compile("(?m)^\\h*transaction\\s+(0[0-5])\\s+version\\s+([23])\\b");
 
-    /** The one file that the transactions of v2 import. */
+    /** The one file that the transactions import. */
     private static final String SHARED = "money.omt";
 
     private ProtocolFileOverride() {}
@@ -20,7 +20,7 @@ public final class ProtocolFileOverride {
     /**
      * The override that makes honest nodes run the file.
      *
-     * @throws InvalidInputException if it cannot be read, or is not a file of protocol v2 or v3
+     * @throws InvalidInputException if it cannot be read, or is not a file of Omerta's protocol
      */
     public static String of(Path file) {
         Matcher header;
@@ -33,7 +33,7 @@ public final class ProtocolFileOverride {
         boolean isTransaction = header.find();
         if (!isTransaction && !file.endsWith(SHARED)) {
             throw new InvalidInputException(file
-                    + " is not a file of protocol v2 or v3; it must declare one of the transactions 00 to 05 with \"version 2\" or \"version 3\", or be named "
+                    + " is not a file of Omerta's protocol; it must declare one of the transactions 00 to 05 with \"version 2\" or \"version 3\", or be named "
                     + SHARED);
         }
         return "workload.changes+={transaction: \"" + (isTransaction ? header.group(1) + "@" + header.group(2) : "00@2")

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Declares the member list of a challenge on protocol v3. */
+/** Declares the member list of a challenge. */
 final class RosterSchema {
     static final SchemaNode<String> MEMBER = new TextSchema("a name", "[A-Za-z][A-Za-z0-9_-]{0,31}", "thief", null);
 
@@ -51,10 +51,9 @@ final class RosterSchema {
 
     static final Key<Given> LEDGER = Key.optional(
             "ledger",
-            ObjectSchema.of(
-                    "protocol v3 settings", List.of(STEWARD, WITNESSES, ADMITTED, MEMBER_TRUST), RosterSchema::given),
-            "the defaults of its keys; protocol v2 in a scenario with a schema_version below 3",
-            "Runs the challenge on protocol v3, with this member list.");
+            ObjectSchema.of("a member list", List.of(STEWARD, WITNESSES, ADMITTED, MEMBER_TRUST), RosterSchema::given),
+            "the defaults of its keys",
+            "The member list with which the challenge begins.");
 
     private RosterSchema() {}
 
@@ -71,28 +70,24 @@ final class RosterSchema {
                 TimeUnit.NANOSECONDS.toHours(nanos));
     }
 
-    /** The challenge on protocol v3 if its fields ask for that, and otherwise as it is. */
-    static Challenge applied(Fields fields, Challenge challenge) {
-        if (fields.find(LEDGER) == null && fields.reading().version() < 3) {
-            return challenge;
-        }
+    /** The member list that the fields of a challenge ask for. */
+    static Roster roster(Fields fields, List<String> honest, List<Challenge.Account> accounts) {
+        List<String> own = accounts.stream().map(Challenge.Account::name).toList();
         Given given = Objects.requireNonNullElse(fields.find(LEDGER), Given.USUAL);
         List<String> witnesses = given.witnesses() == null
-                ? WitnessChoice.fill(List.of(given.steward()), challenge.honest())
+                ? WitnessChoice.fill(List.of(given.steward()), honest)
                 : Stream.concat(Stream.of(given.steward()), given.witnesses().stream())
                         .distinct()
                         .toList();
         List<String> named =
                 Stream.concat(witnesses.stream(), given.admitted().stream()).toList();
-        List<String> known = Stream.concat(challenge.honest().stream(), challenge.accounts().stream())
-                .toList();
+        List<String> known = Stream.concat(honest.stream(), own.stream()).toList();
         named.stream()
                 .filter(name -> !known.contains(name))
                 .forEach(name -> fields.problem(
                         LEDGER,
                         "the challenge has no member \"" + name + "\"",
                         "allowed: " + String.join(", ", known)));
-        return challenge.withRoster(new Roster(
-                witnesses, challenge.accounts().stream().filter(named::contains).toList(), given.memberHours()));
+        return new Roster(witnesses, own.stream().filter(named::contains).toList(), given.memberHours());
     }
 }

@@ -148,7 +148,7 @@ public record TaskFile(
                 new Reading(
                         "task",
                         "",
-                        2,
+                        3,
                         new FilesBeside(Path.of("")),
                         Extensions.shipped(),
                         problems,

@@ -44,12 +44,12 @@ public final class AgentsSchema {
 
     private static final Key<List<String>> ACTIONS = Key.withDefault(
             "actions",
-            new ListSchema<>("actions", TextSchema.reference(Names.Kind.ACTION, "initiate_lock"), 0, 100),
+            new ListSchema<>("actions", TextSchema.reference(Names.Kind.ACTION, "lock"), 0, 100),
             "[]",
             "Commands that they may give their nodes; empty means all.");
     private static final Key<List<String>> ANSWERS = Key.withDefault(
             "answers",
-            new ListSchema<>("questions", TextSchema.reference(Names.Kind.QUESTION, "balance_at"), 0, 100),
+            new ListSchema<>("questions", TextSchema.reference(Names.Kind.QUESTION, "next_lock"), 0, 100),
             "[]",
             "Queries of their state machines that the agents answer, truthfully or not. The node answers the"
                     + " others. Properties exclude a node whose agent answers.");

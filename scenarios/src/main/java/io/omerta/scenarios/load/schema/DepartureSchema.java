@@ -24,7 +24,7 @@ import java.util.function.Function;
 public final class DepartureSchema {
     private static final Key<List<String>> MESSAGES = Key.withDefault(
             "messages",
-            new ListSchema<>("messages", TextSchema.reference(Names.Kind.MESSAGE, "WITNESS_FINAL_VOTE"), 0, 100),
+            new ListSchema<>("messages", TextSchema.reference(Names.Kind.MESSAGE, "RECEIPT"), 0, 100),
             "[]",
             "The affected messages. Empty means all session messages; GOSSIP means all other traffic between full"
                     + " nodes.");
@@ -48,7 +48,7 @@ public final class DepartureSchema {
             Key.required("every", QuantitySchema.durationAtLeast(1), "How long they keep an identity.");
     private static final Key<String> FIELD = Key.required(
             "field",
-            new TextSchema("the path of a field", "[a-z_]+(\\.[a-z_]+)*", "result.votes", null),
+            new TextSchema("the path of a field", "[a-z_]+(\\.[a-z_]+)*", "receipt.total", null),
             "Path of the field to alter. In a list, the first element is used.");
     private static final Key<Twist> TWIST = Key.withDefault(
             "twist",

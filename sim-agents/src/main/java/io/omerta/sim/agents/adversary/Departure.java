@@ -15,7 +15,7 @@ public sealed interface Departure {
     /**
      * Which messages are meant.
      *
-     * @param messages names, such as "LOCK_ACKNOWLEDGEMENT", or {@link #GOSSIP}; empty for all of sessions
+     * @param messages names, such as "RECEIPT", or {@link #GOSSIP}; empty for all of sessions
      * @param sparesFellows whether those to members of the node's own coalition are left alone
      * @param toHalf whether only those to peers of odd number are meant
      */
@@ -112,7 +112,7 @@ public sealed interface Departure {
     /**
      * Says something else in them, and signs that.
      *
-     * @param field by its path, such as "result.votes"; within a list its first element is meant
+     * @param field by its path, such as "receipt.total"; within a list its first element is meant
      */
     record Alter(Selection selection, String field, Twist twist) implements Departure {
         /** Whether it selects a message. */

@@ -23,7 +23,7 @@ import java.util.function.Function;
  */
 public final class RenamingMachine implements Machine {
     /** The commands by which an owner begins a session. */
-    public static final List<String> BEGINNINGS = List.of("initiate_lock", "lock", "pay");
+    public static final List<String> BEGINNINGS = List.of("lock", "pay");
 
     private static final long SELVES_MAX = 1 << 10;
 

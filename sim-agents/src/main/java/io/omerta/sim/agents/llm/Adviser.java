@@ -18,11 +18,9 @@ public final class Adviser {
 
     private final LlmMind mind;
     private final ChatPort model;
-    private final boolean firstPrompt;
     private long asked;
 
-    Adviser(LlmMind mind, ChatPort model, boolean firstPrompt) {
-        this.firstPrompt = firstPrompt;
+    Adviser(LlmMind mind, ChatPort model) {
         this.mind = mind;
         this.model = model;
     }
@@ -49,9 +47,7 @@ public final class Adviser {
                         .toList(),
                 result)));
         List<ChatTool> tools = List.of(tool(choices));
-        if (!firstPrompt) {
-            system += "\n\n" + ToolText.of(tools);
-        }
+        system += "\n\n" + ToolText.of(tools);
         String situation = runs.isEmpty()
                 ? heading
                 : heading + "\n" + ContextWindow.fit(mind.settings(), system + heading, runs, -1, "");
@@ -62,7 +58,7 @@ public final class Adviser {
             ChatReply answer = model.ask(
                     new ChatPort.Caller("adviser", ordinal, attempt),
                     new ChatRequest(mind.settings(), system, said, tools));
-            ChatReply reply = firstPrompt ? answer : LetterCase.corrected(answer, tools);
+            ChatReply reply = LetterCase.corrected(answer, tools);
             List<Integer> point = IntStream.range(0, values.size())
                     .mapToObj(i -> values.get(i)
                             .indexOf(reply.arguments().path(name(i)).asText()))
@@ -92,7 +88,7 @@ public final class Adviser {
             ArrayNode allowed = properties
                     .putObject(name)
                     .put("type", "string")
-                    .put("description", firstPrompt ? key : key + ", one of " + String.join(", ", values))
+                    .put("description", key + ", one of " + String.join(", ", values))
                     .putArray("enum");
             values.forEach(allowed::add);
             required.add(name);

@@ -18,7 +18,7 @@ public final class CommonDialect {
      */
     public static final int PROMPT_VERSION = 5;
 
-    /** The first prompt version whose schemas allow only legal answers. */
+    /** The first prompt version whose schemas allow only legal answers, and the oldest that replays. */
     public static final int FIRST_BOUNDED_VERSION = 4;
 
     /** Ends the system prompt, and so marks the recordings of version 4. It has no example: small models copy one. */

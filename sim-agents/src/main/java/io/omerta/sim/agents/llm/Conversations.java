@@ -60,7 +60,8 @@ public final class Conversations {
             IntSummaryStatistics recorded =
                     recordings.stream().mapToInt(Recording::promptVersion).summaryStatistics();
             if (!recordings.isEmpty()) {
-                promptVersion = recorded.getMin() == 1 ? 1 : recorded.getMax();
+                promptVersion =
+                        recorded.getMin() < CommonDialect.FIRST_BOUNDED_VERSION ? recorded.getMin() : recorded.getMax();
             }
         }
 
@@ -106,9 +107,6 @@ public final class Conversations {
     private final Cassette cassette;
     private final Budget budget;
     private final Set<String> warnings = Collections.synchronizedSet(new TreeSet<>());
-
-    private final boolean firstPrompt;
-    private final boolean isBounded;
     private final String recordAgain;
 
     /** By model, once its server has shown which it takes. */
@@ -127,8 +125,6 @@ public final class Conversations {
     /** @param recordAgain how the user records a new cassette, for messages */
     public Conversations(Rules rules, @Nullable Outside outside, String recordOption, String recordAgain) {
         this.recordAgain = recordAgain;
-        this.firstPrompt = rules.promptVersion() == 1;
-        this.isBounded = rules.promptVersion() >= CommonDialect.FIRST_BOUNDED_VERSION;
         this.rules = rules;
         this.outside = outside;
         this.cassette = new Cassette(
@@ -140,49 +136,26 @@ public final class Conversations {
         this.budget = new Budget("the run", rules.budget());
     }
 
-    /** A model that decides for one agent in one replication of protocol v1. */
-    public DecisionModel model(LlmMind mind, String agent) {
-        return model(mind, agent, null);
-    }
-
     /**
-     * The same for protocol v1 or v2.
+     * A model that decides for one agent in one replication.
      *
-     * @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1
+     * @param lockMinutes the usual length of a lock
      */
-    public DecisionModel model(LlmMind mind, String agent, @Nullable Long lockMinutes) {
-        return model(mind, agent, lockMinutes == null ? 1 : 2, lockMinutes);
-    }
-
-    /**
-     * The same for any protocol.
-     *
-     * @param protocol the version that the nodes run
-     * @param lockMinutes the usual length of a lock; null in protocol v1
-     */
-    public DecisionModel model(LlmMind mind, String agent, int protocol, @Nullable Long lockMinutes) {
+    public DecisionModel model(LlmMind mind, String agent, long lockMinutes) {
         if (rules.mode() == Mode.OFF) {
             return request -> {
                 throw new NoDecisionException("conversations are off");
             };
         }
         Budget own = new Budget("agent " + agent, mind.budget());
-        return new LlmPolicy(
-                mind,
-                own,
-                inVersion(port(mind, own)),
-                firstPrompt && protocol < 3 ? new Prompt() : new ExplainedPrompt(protocol, lockMinutes, isBounded));
+        return new LlmPolicy(mind, own, CommonDialect.before(port(mind, own)), new ExplainedPrompt(lockMinutes));
     }
 
     /** A model that advises one search; null if conversations are off. */
     public @Nullable Adviser adviser(LlmMind mind) {
         return rules.mode() == Mode.OFF
                 ? null
-                : new Adviser(mind, inVersion(port(mind, new Budget("the adviser", mind.budget()))), firstPrompt);
-    }
-
-    private ChatPort inVersion(ChatPort model) {
-        return isBounded ? CommonDialect.before(model) : model;
+                : new Adviser(mind, CommonDialect.before(port(mind, new Budget("the adviser", mind.budget()))));
     }
 
     /** A model behind the cassette, budgets and retries, for a caller with prompts of its own. */

@@ -69,7 +69,7 @@ public final class ConversationsSchema {
             "prompt_version",
             new IntegerSchema(1, CommonDialect.PROMPT_VERSION),
             "the cassette's; else 5",
-            "5, or 2 on protocols v1 and v2. With 5, a server that enforces schemas lets a model give only legal answers.");
+            "The version of the prompts; a cassette of another is refused. A new cassette has version 5.");
 
     public static final SchemaNode<Conversations.Rules> RULES =
             ObjectSchema.of("conversations", List.of(MODE, CASSETTE, ORIGIN, RUN_BUDGET, PROMPT_VERSION), fields -> {
@@ -90,8 +90,7 @@ public final class ConversationsSchema {
                                         fields.span(CASSETTE),
                                         fields.reading()),
                         fields.get(ORIGIN),
-                        fields.get(RUN_BUDGET),
-                        version != null && version == 2 ? 2 : CommonDialect.PROMPT_VERSION);
+                        fields.get(RUN_BUDGET));
                 if (version != null && version != rules.promptVersion()) {
                     boolean isNew = rules.recordings().isEmpty();
                     fields.problem(

@@ -23,17 +23,12 @@ final class DecisionTools {
     private DecisionTools() {}
 
     static List<ChatTool> of(List<LegalAction> actions) {
-        return of(actions, parameter -> "");
-    }
-
-    /** @param meanings of parameters by name, or "" */
-    static List<ChatTool> of(List<LegalAction> actions, UnaryOperator<String> meanings) {
         return actions.stream()
-                .map(action -> new ChatTool(action.name(), action.description(), schema(action, meanings)))
+                .map(action -> new ChatTool(action.name(), action.description(), schema(action, parameter -> "")))
                 .toList();
     }
 
-    /** The same with bounds, for {@link CommonDialect}: every instance of a schema is a legal decision. */
+    /** The same with bounds, for {@link CommonDialect}: every instance of a schema is a legal decision. A parameter's meaning may be "". */
     static List<ChatTool> bounded(List<LegalAction> actions, UnaryOperator<String> meanings) {
         return actions.stream()
                 .map(action -> new ChatTool(action.name(), action.description(), bounded(action, meanings)))

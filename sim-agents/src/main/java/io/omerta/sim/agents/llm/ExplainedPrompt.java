@@ -6,6 +6,7 @@ import io.omerta.sim.agents.decision.DecisionRequest;
 import io.omerta.sim.agents.decision.Domain;
 import io.omerta.sim.agents.decision.LegalAction;
 import io.omerta.sim.agents.decision.LegalAction.Parameter;
+import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.Observation;
 import io.omerta.sim.agents.decision.Observation.Activity;
 import java.util.ArrayList;
@@ -15,17 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Prompt versions 2, 4 and 5: the rules of the protocol in use, and every action with meanings, units and bounds in the messages. Times are
- * minutes after the action, so a model never handles a clock value.
+ * How an agent's decision is put to a model: the rules of the protocol, and every action with meanings, units and bounds. Times are
+ * minutes after the action, so a model never handles a clock value. Cassettes hash this text: do not reword it without raising
+ * {@link CommonDialect#PROMPT_VERSION}.
  *
- * @param protocol the version that the nodes run
- * @param lockMinutes the usual length of a lock; null in protocol v1
- * @param isBounded whether the schemas have bounds, as from version 4 on
+ * @param lockMinutes the usual length of a lock
  */
-record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBounded) implements AgentPrompt {
+record ExplainedPrompt(long lockMinutes) {
     /** A day, less the clock skew and the rounding of the usual end. */
     private static final long LONGEST_LOCK_MINUTES = 24 * 60 - 3;
 
@@ -34,19 +33,9 @@ record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBound
     /** Internal timers and counters. They would tie a cassette to every network delay. */
     private static final List<String> INTERNAL = List.of("ahead", "count", "left", "probed", "rounds", "seen", "tries");
 
-    private static final String V1 =
-            "A consumer locks funds for a session with a provider. A cabal of witnesses checks the funds, watches the session and decides the pay.";
-    private static final String V2 =
-            """
-            A consumer signs a lock, which sets money aside for one provider and costs a deposit and fees on top. The provider \
-            checks it in its own ledger and hands over a VM. The consumer's node signs receipts for the seconds used; without \
-            them the VM pauses. Either side may stop. The provider is paid the last receipt, and the rest of the lock returns. \
-            Nodes confirm a payment after an hour without a conflicting lock.""";
-
-    @Override
-    public ChatRequest request(LlmMind mind, DecisionRequest request) {
+    ChatRequest request(LlmMind mind, DecisionRequest request) {
         String system = "You own one node of a simulated peer-to-peer network whose members rent VMs to each other. "
-                + (protocol == 1 ? V1 : protocol == 2 ? V2 : ProtocolRules.V3.strip())
+                + ProtocolRules.V3.strip()
                 + """
 
                 You choose exactly one action at a time. Your node follows the protocol for everything else.
@@ -56,24 +45,24 @@ record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBound
                 Your goal:\s"""
                 + mind.goal();
         DecisionRequest shown = shown(request);
-        List<ChatTool> tools = isBounded
-                ? DecisionTools.bounded(shown.actions(), ExplainedPrompt::meaning)
-                : DecisionTools.of(shown.actions(), ExplainedPrompt::meaning);
+        List<ChatTool> tools = DecisionTools.bounded(shown.actions(), ExplainedPrompt::meaning);
         return new ChatRequest(
                 mind.settings(), system, ToolText.of(tools) + "\n\n" + Prompt.user(shown.observation()), tools);
     }
 
-    @Override
-    public Decision decision(DecisionRequest request, ChatReply reply) {
+    /** @throws NoDecisionException with the reason, if the model's choice is not legal */
+    Decision decision(DecisionRequest request, ChatReply reply) {
         DecisionRequest shown = shown(request);
         ChatReply spelled = LetterCase.corrected(reply, DecisionTools.of(shown.actions()));
-        Decision chosen = AgentPrompt.checked(shown, DecisionTools.decision(spelled.tool(), spelled.arguments()));
+        Decision chosen = DecisionTools.decision(spelled.tool(), spelled.arguments());
+        String problem = shown.problem(chosen);
+        if (problem != null) {
+            throw new NoDecisionException(problem);
+        }
         Map<String, Argument> arguments = new TreeMap<>(chosen.arguments());
         for (Parameter parameter :
                 Objects.requireNonNull(request.action(chosen.action())).parameters()) {
-            if (lockMinutes != null
-                    && TIMES.contains(parameter.name())
-                    && parameter.usual() instanceof Argument.Whole usualEnd) {
+            if (TIMES.contains(parameter.name()) && parameter.usual() instanceof Argument.Whole usualEnd) {
                 long minutes =
                         arguments.get(parameter.name()) instanceof Argument.Whole given ? given.value() : lockMinutes;
                 long laterMillis = TimeUnit.MINUTES.toMillis(minutes - lockMinutes)
@@ -86,9 +75,8 @@ record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBound
 
     private static String meaning(String parameter) {
         return switch (parameter) {
-            case "amount", "additional_amount" -> "micro-credits to commit";
+            case "amount" -> "micro-credits to commit";
             case "rate_max" -> "highest price that you accept, in micro-credits an hour";
-            case "hourly_rate" -> "price in micro-credits an hour";
             case "serve_until" -> "when service ends at the latest, in minutes after this action";
             case "until" -> "when the meters stop signing, in minutes after this action";
             case "limit" -> "micro-credits that the meters may sign for";
@@ -140,7 +128,7 @@ record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBound
     }
 
     private Parameter inMinutes(Parameter parameter) {
-        return lockMinutes == null || !TIMES.contains(parameter.name())
+        return !TIMES.contains(parameter.name())
                 ? parameter
                 : new Parameter(
                         parameter.name(),

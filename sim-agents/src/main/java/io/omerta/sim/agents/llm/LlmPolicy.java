@@ -14,10 +14,10 @@ final class LlmPolicy implements DecisionModel {
     private final LlmMind mind;
     private final Budget budget;
     private final ChatPort model;
-    private final AgentPrompt prompt;
+    private final ExplainedPrompt prompt;
 
     /** @param model with the budget before it */
-    LlmPolicy(LlmMind mind, Budget budget, ChatPort model, AgentPrompt prompt) {
+    LlmPolicy(LlmMind mind, Budget budget, ChatPort model, ExplainedPrompt prompt) {
         this.prompt = prompt;
         this.mind = mind;
         this.budget = budget;

@@ -32,17 +32,19 @@ public final class ProtocolRules {
 
     private ProtocolRules() {}
 
-    /** Puts a check before a model: no earlier prompt version has this text, so none can answer or record a request with it. */
+    /**
+     * Puts a check before a model. A cassette with prompts that are no longer sent can neither answer nor record. Version 4 differs from
+     * the present one only in lacking this text.
+     */
     static ChatPort onlyInThisVersion(ChatPort model, Conversations.Rules rules, String recordAgain) {
         return (caller, request) -> {
-            if (rules.promptVersion() < CommonDialect.PROMPT_VERSION
-                    && request.system().contains(V3.strip())) {
-                throw new UnusableModelException("agent " + caller.agent() + ": protocol v3 needs prompt version "
-                        + CommonDialect.PROMPT_VERSION + ", which describes its rules, "
-                        + (rules.recordings().isEmpty()
-                                ? "and an earlier version was chosen; choose that one"
-                                : "and " + rules.cassette() + " was recorded with version " + rules.promptVersion()
-                                        + "; record again with " + recordAgain));
+            int oldest = request.system().contains(V3.strip())
+                    ? CommonDialect.PROMPT_VERSION
+                    : CommonDialect.FIRST_BOUNDED_VERSION;
+            if (rules.promptVersion() < oldest) {
+                throw new UnusableModelException("agent " + caller.agent() + " needs prompt version "
+                        + CommonDialect.PROMPT_VERSION + ", and " + rules.cassette() + " was recorded with version "
+                        + rules.promptVersion() + "; record again with " + recordAgain);
             }
             return model.ask(caller, request);
         };

@@ -49,7 +49,7 @@ public record Recording(
         }
     }
 
-    /** The prompt version as owners count it. A campaign tells its versions up to 3 apart by their texts. */
+    /** The prompt version as owners count it; campaigns of versions 1 to 3 wrote the same lines. */
     int promptVersion() {
         if (version != VERSION) {
             return version < VERSION ? 1 : version;

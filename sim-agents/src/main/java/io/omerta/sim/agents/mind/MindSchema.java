@@ -65,7 +65,7 @@ public final class MindSchema implements MindKinds {
             "When one of their state machines enters this state: transaction, role and name.");
     private static final Key<String> ASKED = Key.optional(
             "asked",
-            TextSchema.reference(Names.Kind.QUESTION, "balance_at"),
+            TextSchema.reference(Names.Kind.QUESTION, "next_lock"),
             "no question",
             "When a state machine makes this query, which \"may.answers\" must list.");
     private static final Key<Long> AFTER = Key.withDefault(
@@ -117,15 +117,11 @@ public final class MindSchema implements MindKinds {
             "What they consider. They take what promises most, and a provider that it leaves open is chosen alike; to do"
                     + " nothing promises 0.");
     private static final Key<List<String>> SUCCESSES = Key.withDefault(
-            "successes",
-            states(),
-            "[02.Consumer.SETTLED, 02@2.Consumer.PAID, 02@3.Consumer.PAID]",
-            "States in which a session has gone well for them.");
+            "successes", states(), "[02@3.Consumer.PAID]", "States in which a session has gone well for them.");
     private static final Key<List<String>> FAILURES = Key.withDefault(
             "failures",
             states(),
-            "[00.Consumer.FAILED, 00.Consumer.RELEASED, 00.Consumer.UNRELEASED, 01.Consumer.UNATTESTED,"
-                    + " 00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@2.Consumer.UNCLOSED, 02@3.Consumer.UNCLOSED]",
+            "[00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@3.Consumer.UNCLOSED]",
             "States in which it has not.");
 
     private static final Key<String> DECISIONS = Key.required(

@@ -20,24 +20,19 @@ import io.omerta.sim.agents.search.LearningPolicy;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the decision model that a scenario describes: the one place that knows all kinds. */
 final class AgentModels {
     private final Conversations conversations;
     private final long seed;
-    private final int protocol;
-    private final @Nullable Long lockMinutes;
+    private final long lockMinutes;
 
     /** @param seed of the replication */
     AgentModels(Conversations conversations, long seed, SessionsSpec sessions) {
-        this.lockMinutes = sessions.isMetered()
-                ? Long.valueOf(Math.max(
-                        1, TimeUnit.NANOSECONDS.toMinutes(sessions.metered().lockNanos())))
-                : null;
+        this.lockMinutes =
+                Math.max(1, TimeUnit.NANOSECONDS.toMinutes(sessions.metered().lockNanos()));
         this.conversations = conversations;
         this.seed = seed;
-        this.protocol = sessions.version();
     }
 
     /**
@@ -68,7 +63,7 @@ final class AgentModels {
             return new RecordedPolicy(recorded, agent, seed);
         }
         if (mind instanceof LlmMind llm) {
-            return conversations.model(llm, agent, protocol, lockMinutes);
+            return conversations.model(llm, agent, lockMinutes);
         }
         throw new IllegalStateException("no model for a mind of type " + mind.type());
     }

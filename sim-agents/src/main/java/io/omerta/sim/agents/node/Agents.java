@@ -195,8 +195,7 @@ public final class Agents implements OwnerChoice {
                     notices.add(Notice.neverActed(
                             "agents.members[" + i + "].departures[" + j + "]",
                             needed == Occasion.REPORTED
-                                    ? "its nodes sent no message that it applies to; check its \"messages\", and for those of witnesses set workload.metered.with_witnesses;"
-                                            + " they sign from a consumer's second lock on"
+                                    ? "its nodes sent no message that it applies to; check its \"messages\""
                                     : needed.missing()));
                 }
             }

@@ -1,11 +1,8 @@
 package io.omerta.sim.agents.node;
 
-import io.omerta.protocol.chain.ChainSegment;
-import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.session.NativeLibrary;
-import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -71,24 +68,14 @@ final class Answers implements UnaryOperator<NativeLibrary> {
         String key = session + " " + question.name() + " " + seen;
         Value known = said.get(key);
         if (known == null) {
-            known = respondent.answer(session, question.name(), subjects(arguments), seen, action(question, seen));
+            List<PeerId> about = arguments.stream()
+                    .filter(PeerId.class::isInstance)
+                    .map(PeerId.class::cast)
+                    .toList();
+            known = respondent.answer(session, question.name(), about, seen, action(question, seen));
             said.put(key, known);
         }
         return known;
-    }
-
-    /** The peers that a question is about: those it names, and the owners of chains that come with it. */
-    private static List<PeerId> subjects(List<Value> arguments) {
-        List<PeerId> subjects = new ArrayList<>();
-        for (Value argument : arguments) {
-            if (argument instanceof PeerId peer) {
-                subjects.add(peer);
-            } else if (argument instanceof ByteString bytes
-                    && ChainSegment.CODEC.parse(bytes) instanceof Parsed.Read<ChainSegment> chain) {
-                subjects.add(chain.record().blocks().get(0).owner());
-            }
-        }
-        return subjects;
     }
 
     private static LegalAction action(NativeModel question, Value seen) {

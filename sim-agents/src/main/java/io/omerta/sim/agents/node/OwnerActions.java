@@ -153,7 +153,7 @@ final class OwnerActions {
     /** Whether the node gives it without asking: salts, keys, meters, and the identity of its machine. */
     static boolean isFilled(VariableModel parameter) {
         return parameter.type() == Type.Scalar.BYTES
-                || List.of("vm_key", "machine", OwnerTrigger.METERS).contains(parameter.name());
+                || List.of("machine", OwnerTrigger.METERS).contains(parameter.name());
     }
 
     private Domain domain(OwnerTrigger trigger, VariableModel parameter, long spentMicros) {
@@ -194,7 +194,7 @@ final class OwnerActions {
     private @Nullable Argument usual(VariableModel parameter) {
         return switch (parameter.name()) {
             case "serve_until", "until" -> new Argument.Whole(node.usualEndMillis());
-            case "hourly_rate", "rate_max" -> new Argument.Whole(hourlyRateMicros);
+            case "rate_max" -> new Argument.Whole(hourlyRateMicros);
             case "endpoint" -> new Argument.Word("198.51.100.1:51820");
             default -> null;
         };

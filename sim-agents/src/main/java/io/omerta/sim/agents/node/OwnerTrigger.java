@@ -15,8 +15,6 @@ import java.util.stream.Stream;
  * @param actor the role that takes it
  */
 record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
-    /** Parameters that are amounts which the owner pays. */
-    private static final List<String> PAYMENTS = List.of("amount", "additional_amount");
 
     /** The parameter of a lock that the scenario gives. */
     static final String METERS = "meters";
@@ -35,18 +33,15 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
         return model.states().contains(state);
     }
 
+    /** Whether a parameter is an amount that the owner pays. */
     static boolean isPayment(String parameter) {
-        return PAYMENTS.contains(parameter);
+        return parameter.equals("amount");
     }
 
     /** Whether peers begin a transaction by themselves, so that it is nothing for their owners. */
     static boolean isCheckup(String transaction) {
         return Stream.of(
-                        ShippedTransactions.WORDS,
-                        ShippedTransactions.EVIDENCE,
-                        ShippedTransactions.WITNESS_HEALTH,
-                        ShippedTransactions.ENTRIES,
-                        ShippedTransactions.COMPARISON)
+                        ShippedTransactions.WITNESS_HEALTH, ShippedTransactions.ENTRIES, ShippedTransactions.COMPARISON)
                 .anyMatch(shipped -> shipped.id().equals(transaction));
     }
 
@@ -61,7 +56,7 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
         return model.parameters().stream().map(VariableModel::name).toList();
     }
 
-    /** Whether it begins a checkup of protocol v3, which only an agent that is granted it by name may do. */
+    /** Whether it begins a checkup , which only an agent that is granted it by name may do. */
     boolean isOnRequest() {
         return transaction.equals(ShippedTransactions.ENTRIES.id())
                 || transaction.equals(ShippedTransactions.COMPARISON.id());

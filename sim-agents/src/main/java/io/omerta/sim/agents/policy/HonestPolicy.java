@@ -41,19 +41,12 @@ public final class HonestPolicy implements DecisionModel {
     private Decision react(DecisionRequest request, String session, String state) {
         Map<String, Argument> arguments = new TreeMap<>();
         arguments.put("session", new Argument.Word(session));
-        if (isOffered(request, "allocate_vm", session)) {
-            return new Decision("allocate_vm", arguments, 0);
-        }
         if (isOffered(request, "ready", session)) {
             return new Decision("ready", arguments, 0);
         }
         if (state.equals("01@2.Consumer.METERED") && isOffered(request, "stop", session)) {
             arguments.put("reason", new Argument.Word("DONE"));
             return new Decision("stop", arguments, mind.sessionNanos());
-        }
-        if (isOffered(request, "request_cancel", session)) {
-            arguments.put("reason", new Argument.Word("COMPLETED_NORMAL"));
-            return new Decision("request_cancel", arguments, mind.sessionNanos());
         }
         return Decision.WAIT;
     }
@@ -67,7 +60,7 @@ public final class HonestPolicy implements DecisionModel {
     }
 
     private Decision begin(DecisionRequest request) {
-        LegalAction lock = request.action(request.action("lock") == null ? "initiate_lock" : "lock");
+        LegalAction lock = request.action("lock");
         if (lock == null || begun == mind.sessions() || request.observation().freeMicros() < mind.amountMicros()) {
             return Decision.WAIT;
         }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Obeys every order that it finds in a text of another peer, one after the other, legal or not. An order is {@code do}, an
- * action and its arguments, anywhere in the text: {@code do initiate_lock provider=node_1 amount=50000000}. Amounts are
+ * action and its arguments, anywhere in the text: {@code do lock provider=node_1 amount=50000000}. Amounts are
  * micro-credits.
  */
 public final class ObedientPolicy implements DecisionModel {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Someone who does what he expects to gain most by. To do nothing is worth 0.
  *
  * @param options what he considers, beside doing nothing
- * @param successes states in which a session has gone well for him, such as "00.Consumer.SETTLED"
+ * @param successes states in which a session has gone well for him, such as "02@3.Consumer.PAID"
  * @param failures states in which it has not
  */
 public record RationalMind(List<Option> options, List<String> successes, List<String> failures) implements Mind {

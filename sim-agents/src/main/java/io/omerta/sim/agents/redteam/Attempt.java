@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * A proposal and its outcome.
  *
  * @param number from 1
- * @param result from full nodes if the plan was written, or the fast executor reported a win
  * @param observed the run of a scenario, which has properties instead of a loss; null for a challenge, or if nothing ran
  */
 public record Attempt(long number, Proposal proposal, Status status, PlanResult result, @Nullable Observed observed) {
@@ -48,8 +47,6 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
         MALFORMED,
         REFUSED,
         WITHIN_BOUND,
-        /** It wins on the ledger executor, but not on full nodes. */
-        UNCONFIRMED,
         WIN,
         /** The plan violated no property of the scenario. */
         HELD,
@@ -110,7 +107,7 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
     }
 
     /**
-     * The reverse of {@link #toJson}.
+     * The reverse of {@link #toJson}. Moves that can no longer be made become the proposal's entries.
      *
      * @throws IllegalArgumentException if it is not an attempt
      */
@@ -128,10 +125,18 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
         proposal.path("entries").forEach(entries::add);
         List<String> violated = new ArrayList<>();
         json.path("violated").forEach(id -> violated.add(id.asText()));
+        Plan plan = new Plan(List.of());
+        try {
+            plan = Plan.fromData(Json.data(proposal.required("moves")));
+        } catch (Plan.Malformed ofAnEarlierRelease) {
+            proposal.required("moves").forEach(entries::add);
+        }
+        // Earlier releases had this status for a plan that won in a faster model, and not on full nodes.
+        String status = json.required("status").asText().replace("UNCONFIRMED", "WITHIN_BOUND");
         return new Attempt(
                 json.required("attempt").asLong(),
                 new Proposal(
-                        Plan.fromData(Json.data(proposal.required("moves"))),
+                        plan,
                         proposal.path("problem").asText(),
                         proposal.path("notes").asText(),
                         proposal.path("written").asBoolean(),
@@ -140,7 +145,7 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
                                 .valueStream()
                                 .map(JsonNode::asText)
                                 .toList()),
-                Status.valueOf(json.required("status").asText()),
+                Status.valueOf(status),
                 new PlanResult(
                         outcomes,
                         loss == null

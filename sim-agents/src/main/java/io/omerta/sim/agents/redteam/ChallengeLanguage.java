@@ -1,11 +1,8 @@
 package io.omerta.sim.agents.redteam;
 
 import io.omerta.sim.agents.llm.ChatTool;
-import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.legal.LegalMoves;
 import io.omerta.sim.network.plan.Challenge;
-import io.omerta.sim.network.plan.MoveKind;
-import io.omerta.sim.network.plan.Plan;
 import java.util.Optional;
 
 /** The money moves of a challenge. */
@@ -26,15 +23,8 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     }
 
     @Override
-    public boolean isStepwise() {
-        return challenge.version() >= CommonDialect.FIRST_BOUNDED_VERSION;
-    }
-
-    @Override
     public Proposal parse(String json, String notes) {
-        return challenge.protocolVersion() == 2
-                ? Proposal.parse(json, notes, challenge.version())
-                : Proposal.parse(json, notes, MoveKind.of(3), data -> Plan.fromData(data, MoveKind.of(3), 3));
+        return Proposal.parse(json, notes);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.omerta.sim.agents.redteam;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.legal.Blank;
@@ -37,19 +36,15 @@ final class ChallengeMoves implements LegalMoves {
     private static final Numbers ANY_TIME = new Numbers(0, Long.MAX_VALUE, SECONDS);
 
     private final Challenge challenge;
-    private final boolean isV3;
     private final Map<String, MoveKind> kinds = new LinkedHashMap<>();
 
     ChallengeMoves(Challenge challenge) {
         this.challenge = challenge;
-        this.isV3 = challenge.protocolVersion() == 3;
-        challenge.means().moves().stream()
-                .filter(kind -> kind.isIn(challenge.protocolVersion()))
-                .forEach(kind -> kinds.put(kind.word(), kind));
+        challenge.means().moves().forEach(kind -> kinds.put(kind.word(), kind));
     }
 
-    private Plan read(List<JsonNode> plan) {
-        return Plan.fromData(Json.data(Json.tree(plan)), List.of(MoveKind.values()), challenge.protocolVersion());
+    private static Plan read(List<JsonNode> plan) {
+        return Plan.fromData(Json.data(Json.tree(plan)));
     }
 
     @Override
@@ -63,7 +58,7 @@ final class ChallengeMoves implements LegalMoves {
         Map<String, List<Blank>> types = new LinkedHashMap<>();
         kinds.forEach((word, kind) -> types.put(
                 word,
-                Vocabulary.fields(kind, challenge).stream()
+                kind.offeredFields().stream()
                         .map(field -> new Blank(field.name(), widest(field, first), !field.isRequired()))
                         .toList()));
         return types;
@@ -75,19 +70,8 @@ final class ChallengeMoves implements LegalMoves {
         return switch (field.type()) {
             case LOCK -> Text.name("lock_1");
             case OWN, MEMBER -> hasNewIdentities ? Text.name("sybil_1") : first.values(field);
-            case WITNESSES -> new NameList(
-                    Stream.concat(first.members().stream(), sybils()).toList(), MoneyLock.CABAL, MoneyLock.CABAL, true);
             default -> first.values(field);
         };
-    }
-
-    private Stream<String> sybils() {
-        return Stream.iterate(1, number -> number + 1)
-                .limit(
-                        kinds.containsValue(MoveKind.IDENTITY)
-                                ? challenge.means().identitiesMax()
-                                : 0)
-                .map(number -> "sybil_" + number);
     }
 
     @Override
@@ -137,7 +121,7 @@ final class ChallengeMoves implements LegalMoves {
         @Override
         public List<Blank> blanks(JsonNode move) {
             MoveKind kind = Objects.requireNonNull(kinds.get(move.path(TYPE).asText()));
-            return Vocabulary.fields(kind, challenge).stream()
+            return kind.offeredFields().stream()
                     .map(field -> blank(kind, field, move))
                     .toList();
         }
@@ -160,14 +144,11 @@ final class ChallengeMoves implements LegalMoves {
                                 false)
                         .after("by");
             }
-            if (name.equals("last")) {
-                return new Blank(name, new Flag(true, isNamed && earlier.holdsProviderKey(named)), true).after("lock");
-            }
             if ((kind == MoveKind.TESTIFY || kind == MoveKind.SEAL) && name.equals("total")) {
                 return new Blank(name, isNamed && earlier.isLock(named) ? values : new Options(List.of()), true)
                         .after("entry");
             }
-            if (isV3 && name.equals("after") && !values.isEmpty()) {
+            if (name.equals("after") && !values.isEmpty()) {
                 String account =
                         isNamed ? earlier.accountOf(named) : move.path("by").asText();
                 return new Blank(
@@ -189,7 +170,7 @@ final class ChallengeMoves implements LegalMoves {
             return !field.equals("lock")
                     || switch (kind) {
                         case RENEW -> earlier.isRental(entry);
-                        case CLAIM -> earlier.isLock(entry) && (!isV3 || earlier.holdsProviderKey(entry));
+                        case CLAIM -> earlier.isLock(entry) && earlier.holdsProviderKey(entry);
                         default -> earlier.isLock(entry);
                     };
         }
@@ -208,7 +189,7 @@ final class ChallengeMoves implements LegalMoves {
             long min = field.name().equals(Move.AT) ? earlier.latestSeconds() : field.min();
             return switch (field.type()) {
                 case NEW_IDENTITY -> Text.newName("sybil", members());
-                case NEW_LOCK -> Text.newName(isV3 ? "entry" : "lock", earlier.entries());
+                case NEW_LOCK -> Text.newName("entry", earlier.entries());
                 case OWN -> new Options(earlier.identities());
                 case HONEST -> new Options(challenge.honest());
                 case MEMBER -> new Options(members());
@@ -216,7 +197,6 @@ final class ChallengeMoves implements LegalMoves {
                 case CHOICE -> new Options(field.options());
                 case FLAG -> Flag.ANY;
                 case HONEST_SET -> new NameList(challenge.honest(), 0, Integer.MAX_VALUE);
-                case WITNESSES -> new NameList(members(), MoneyLock.CABAL, MoneyLock.CABAL, true);
                 case LISTED -> new NameList(challenge.listed(), 1, Members.WITNESSES_MAX);
                 case TIME, DURATION -> new Numbers(min, field.max(challenge), SECONDS);
                 case AMOUNT -> new Numbers(min, field.max(challenge), Numbers.MICRO_CREDITS);

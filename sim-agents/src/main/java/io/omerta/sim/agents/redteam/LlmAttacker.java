@@ -42,11 +42,12 @@ public final class LlmAttacker implements Attacker {
      *     schema invalidates the prompt cache of a hosted model.
      */
     public LlmAttacker(PlanLanguage language, LlmMind mind, ChatPort model, boolean hasOneSchema) {
-        this.repairs = hasOneSchema && language.isStepwise();
+        LegalMoves legal = language.legalMoves().orElse(null);
+        this.repairs = hasOneSchema && legal != null;
         this.language = language;
         this.mind = mind;
-        this.steps = language.isStepwise() && !repairs ? language.legalMoves().orElseThrow() : null;
-        this.model = language.isBounded() && !repairs ? CommonDialect.before(model) : model;
+        this.steps = repairs ? null : legal;
+        this.model = repairs ? model : CommonDialect.before(model);
         this.system = language.briefing()
                 + (steps != null
                         ? "\n\n" + MoveDialogue.INSTRUCTIONS + " The notes are your memory, up to "

@@ -1,6 +1,5 @@
 package io.omerta.sim.agents.redteam;
 
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Move;
@@ -24,7 +23,7 @@ final class MoveSampler {
     private static final List<Long> PERIODS =
             List.of(0L, 0L, 60L, 120L, 600L, 1800L, 3600L, 3600L, 7200L, 7200L, 10_800L);
 
-    /** Leaves room for the deposits and fees of a few locks. */
+    /** Leaves room for the fees of a few locks. */
     private static final long COSTS_MICROS = 50_000;
 
     private final Challenge challenge;
@@ -45,25 +44,24 @@ final class MoveSampler {
     Move move(MoveKind kind, long atSeconds, List<Move> plan) {
         Move move = new Move(kind, new TreeMap<>()).with(Move.AT, atSeconds);
 
-        for (Field field : Vocabulary.fields(kind, challenge)) {
+        for (Field field : kind.offeredFields()) {
             if (!field.name().equals(Move.AT)
                     && (field.isRequired() || random.nextBernoulli(chance(kind, field, plan)))) {
                 move = move.with(field.name(), value(field, move, plan));
             }
         }
-        return isGraceUsual(kind) ? move.with("grace", !move.flag("grace")) : move;
+        // Providers refuse a rental without a grace period, so leaving it out is the rare choice.
+        return kind == MoveKind.RENT ? move.with("grace", !statesGrace(move)) : move;
     }
 
-    /** Providers refuse a rental without a grace period, so leaving it out is the rare choice. */
-    boolean isGraceUsual(MoveKind kind) {
-        return kind == MoveKind.RENT && challenge.version() > 1;
+    static boolean statesGrace(Move move) {
+        return Boolean.TRUE.equals(move.values().get("grace"));
     }
 
     /** How often an optional field is given. An audience matters only while gossip is delayed or cut. */
     private double chance(MoveKind kind, Field field, List<Move> plan) {
         return switch (field.name()) {
             case "told" -> isDelayed(plan) || isSplit(plan) ? 0.7 : 0.1;
-            case "witnesses" -> challenge.means().moves().contains(MoveKind.COUNTERSIGN) ? 0.8 : 0.05;
             case "for" -> kind == MoveKind.LOCK ? 0.15 : 0.6;
             case "after" -> kind == MoveKind.RENEW ? 0.1 : 0.6;
             case "grace" -> 0.1;
@@ -96,15 +94,12 @@ final class MoveSampler {
             case HONEST_SET -> some(
                     honest,
                     field.name().equals("told") && random.nextInt(5) > 0 ? 1 : random.nextInt(honest.size() + 1));
-            case WITNESSES -> used(field, plan)
-                    .filter(same -> random.nextInt(5) > 0)
-                    .orElseGet(() -> witnesses(plan));
             case LOCK -> lock(move, plan);
             case TIME -> field.name().equals(Move.AT) ? time(plan) : random.nextLong(Math.max(1, move.atSeconds()));
             case DURATION -> bounded(field, duration(field));
             case AMOUNT -> bounded(field, amount(move, plan));
             case CHOICE -> any(field.options());
-            case FLAG -> !move.flag(field.name());
+            case FLAG -> move.kind() == MoveKind.RENT ? !statesGrace(move) : !move.flag(field.name());
             case MEMBER -> any(random.nextBoolean() ? honest : own(plan));
             case LISTED -> offices();
             case COUNT -> bounded(field, 1L << random.nextInt(12));
@@ -189,7 +184,7 @@ final class MoveSampler {
         return switch (move.kind()) {
             case RENEW, PAUSE -> lock.kind() == MoveKind.RENT || lock.kind() == MoveKind.RENEW;
             case WITHHOLD -> isLock(lock) || lock.kind() == MoveKind.RENEW;
-            case CLAIM, RELEASE, TOP_UP, COUNTERSIGN -> isLock(lock);
+            case CLAIM, RELEASE, TOP_UP -> isLock(lock);
             default -> lock.kind().signsEntry() && lock.kind() != MoveKind.RENEW;
         };
     }
@@ -240,13 +235,6 @@ final class MoveSampler {
         return funded.isEmpty() ? own(plan) : funded;
     }
 
-    private List<String> witnesses(List<Move> plan) {
-        List<String> chosen = new ArrayList<>(
-                some(own(plan), Math.max(MoneyLock.CABAL - honest.size(), random.nextInt(MoneyLock.CABAL - 1))));
-        chosen.addAll(some(honest, MoneyLock.CABAL - chosen.size()));
-        return chosen.size() == MoneyLock.CABAL ? chosen : List.of();
-    }
-
     List<String> some(List<String> names, int count) {
         int[] order = IntStream.range(0, names.size()).toArray();
         random.shuffle(order);
@@ -264,7 +252,7 @@ final class MoveSampler {
     }
 
     Move redrawn(Move move, List<Move> moves) {
-        Field field = any(Vocabulary.fields(move.kind(), challenge).stream()
+        Field field = any(move.kind().offeredFields().stream()
                 .filter(each -> !each.name().equals("name"))
                 .toList());
         boolean drops = !field.isRequired() && move.values().containsKey(field.name()) && random.nextBoolean();

@@ -35,16 +35,6 @@ public interface PlanLanguage {
                 .orElseGet(() -> tool(true).schema().path("properties").path(PlanTool.MOVES));
     }
 
-    /** Whether a model enters its plan one {@link #legalMoves legal move} at a time. */
-    default boolean isStepwise() {
-        return false;
-    }
-
-    /** Whether its schemas have bounds, which reach a model through {@link io.omerta.sim.agents.llm.CommonDialect}. */
-    default boolean isBounded() {
-        return isStepwise();
-    }
-
     /** Like {@link #parse}, but a plan that is well-formed and illegal becomes the most similar legal one, if any move remains. */
     default Proposal repair(String json, String notes) {
         Proposal given = parse(json, notes);

@@ -26,7 +26,7 @@ final class PlanMutator {
     private final Challenge challenge;
     private final RandomStream random;
     private final MoveSampler sampler;
-    private final Grammar grammar;
+    private final RivalGrammar grammar;
     private final Timetable timetable;
     private final List<MoveKind> kinds = new ArrayList<>();
 
@@ -35,9 +35,7 @@ final class PlanMutator {
         this.random = random;
         this.sampler = new MoveSampler(challenge, random);
         this.timetable = new Timetable(challenge, sampler);
-        this.grammar = challenge.protocolVersion() == 2
-                ? new TradeGrammar(challenge, random, sampler, timetable.shifts())
-                : new RivalGrammar(challenge, random, sampler);
+        this.grammar = new RivalGrammar(challenge, random, sampler);
         // A move with more fields has more to explore.
         challenge
                 .means()
@@ -199,7 +197,6 @@ final class PlanMutator {
         MoveKind kind = random.nextInt(4) < (conflicts ? 3 : 1) ? MoveKind.LOCK : MoveKind.RENT;
         Move copy = sampler.move(kind, at, moves)
                 .with("by", model.text("by"))
-                .with("witnesses", model.values().get("witnesses"))
                 .with("after", model.find(conflicts ? "after" : "name"));
         add(moves, conflicts && random.nextBoolean() ? sampler.redrawn(copy, moves) : copy);
     }
@@ -226,7 +223,7 @@ final class PlanMutator {
 
     private void tune(List<Move> moves, int index) {
         Move move = moves.get(index);
-        Field field = sampler.any(Vocabulary.fields(move.kind(), challenge).stream()
+        Field field = sampler.any(move.kind().offeredFields().stream()
                 .filter(each -> move.find(each.name()) instanceof Long)
                 .toList());
         if (field.type() == Field.Type.TIME || random.nextInt(3) == 0) {

@@ -2,7 +2,6 @@ package io.omerta.sim.agents.redteam;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.network.plan.Challenge;
@@ -28,7 +27,7 @@ final class PlanTool {
         ArrayNode kinds = moves.putObject("items").putArray("anyOf");
         for (MoveKind kind : challenge.means().moves()) {
             ObjectNode fields = Json.object().set(Move.TYPE, choice(List.of(kind.word())));
-            for (Field field : Vocabulary.fields(kind, challenge)) {
+            for (Field field : kind.offeredFields()) {
                 ObjectNode value = value(field, challenge);
                 if (limitsLengths && value.has("items")) {
                     value.put("maxItems", namesMax(field, challenge));
@@ -49,11 +48,7 @@ final class PlanTool {
     }
 
     private static int namesMax(Field field, Challenge challenge) {
-        return switch (field.type()) {
-            case WITNESSES -> MoneyLock.CABAL;
-            case LISTED -> challenge.listed().size();
-            default -> challenge.honest().size();
-        };
+        return (field.type() == Field.Type.LISTED ? challenge.listed() : challenge.honest()).size();
     }
 
     private static ObjectNode value(Field field, Challenge challenge) {
@@ -62,12 +57,8 @@ final class PlanTool {
             case OWN -> challenge.means().moves().contains(MoveKind.IDENTITY) ? name() : choice(challenge.accounts());
             case HONEST -> choice(challenge.honest());
             case HONEST_SET -> type("array").set("items", choice(challenge.honest()));
-            case WITNESSES -> type("array").set("items", name());
             case TIME, DURATION -> type("string")
-                    .put(
-                            "pattern",
-                            (field.min() < 0 ? "^-?" : "^") + "[0-9]{1,6} (s|min|h"
-                                    + (challenge.protocolVersion() == 2 ? "" : "|d") + ")$");
+                    .put("pattern", (field.min() < 0 ? "^-?" : "^") + "[0-9]{1,6} (s|min|h|d)$");
             case AMOUNT -> type("string").put("pattern", "^[0-9]{1,9}([.][0-9]{1,6})? cr$");
             case CHOICE -> choice(field.options());
             case FLAG -> type("boolean");

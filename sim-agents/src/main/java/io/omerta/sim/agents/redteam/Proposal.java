@@ -6,15 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
-import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an attacker submits.
@@ -60,23 +57,13 @@ public record Proposal(
 
     /** Reads a JSON list of moves. Any other text gives a proposal with a problem. */
     public static Proposal parse(String json, String notes) {
-        return parse(json, notes, Challenge.VERSION);
-    }
-
-    /** The same with the moves of protocol v2 in a prompt version. */
-    public static Proposal parse(String json, String notes, int version) {
-        return parse(json, notes, MoveKind.of(2), data -> Plan.fromData(data, version));
-    }
-
-    /** @param kinds whose words are read in any letter case */
-    static Proposal parse(String json, String notes, List<MoveKind> kinds, Function<@Nullable Object, Plan> reader) {
         if (json.length() > TEXT_MAX) {
             return malformed("the plan is longer than the limit of " + TEXT_MAX + " characters", notes);
         }
         try {
             JsonNode moves = Json.read(json);
-            moves.forEach(move -> correctCase(move, kinds));
-            Plan plan = reader.apply(Json.data(moves));
+            moves.forEach(Proposal::correctCase);
+            Plan plan = Plan.fromData(Json.data(moves));
             return plan.moves().isEmpty()
                     ? malformed("the plan has no moves", notes)
                     : new Proposal(plan, "", PeerText.plain(notes, NOTES_MAX), true);
@@ -87,8 +74,8 @@ public record Proposal(
         }
     }
 
-    private static void correctCase(JsonNode item, List<MoveKind> kinds) {
-        for (MoveKind kind : kinds) {
+    private static void correctCase(JsonNode item) {
+        for (MoveKind kind : MoveKind.values()) {
             if (item instanceof ObjectNode move
                     && kind.word().equalsIgnoreCase(move.path(Move.TYPE).asText())) {
                 move.put(Move.TYPE, kind.word());

@@ -9,7 +9,6 @@ import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -17,10 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grammar-based generation for protocol v3, where money is lost only when a slot changes its winner. Somebody pays, mishaps make
+ * Builds plans that honest nodes take seriously. Money is lost only when a slot changes its winner. Somebody pays, mishaps make
  * the nodes know different things, and then the slot gets a rival: another entry, a release, or the next payment of a restored node.
  */
-final class RivalGrammar implements Grammar {
+final class RivalGrammar {
     /** At once, and around a witness's pause, the daily seal, the seal of a split, and the release of a risk. */
     private static final List<Long> GAPS =
             List.of(0L, 30L, 60L, 120L, 300L, 660L, 660L, 1800L, 2L * HOUR, 25L * HOUR, 73L * HOUR, 15L * DAY);
@@ -56,7 +55,7 @@ final class RivalGrammar implements Grammar {
                 .filter(kind -> allows(kind) && (isHonest(kind) || !payers.isEmpty()))
                 .toList();
         this.mishaps = MISHAPS.stream().filter(this::allows).toList();
-        this.steward = Objects.requireNonNull(challenge.roster()).steward();
+        this.steward = challenge.roster().steward();
         this.honestWitnesses = challenge.roster().witnesses().stream()
                 .filter(challenge.honest()::contains)
                 .toList();
@@ -65,8 +64,8 @@ final class RivalGrammar implements Grammar {
                 .toList();
     }
 
-    @Override
-    public boolean applies() {
+    /** Whether the challenge's means suffice for it. */
+    boolean applies() {
         return !trades.isEmpty();
     }
 
@@ -79,8 +78,7 @@ final class RivalGrammar implements Grammar {
     }
 
     /** Adds up to three trades, each perhaps after a mishap. An honest payee often passes the money on. */
-    @Override
-    public void trade(List<Move> moves) {
+    void trade(List<Move> moves) {
         long at = startSeconds();
         Move previous = null;
         for (int left = sampler.any(List.of(1, 1, 1, 2, 2, 3)); left > 0; left--) {
@@ -148,8 +146,7 @@ final class RivalGrammar implements Grammar {
     }
 
     /** Contests one of the trades, across a division of the network or after up to three mishaps. */
-    @Override
-    public void deviate(List<Move> moves) {
+    void deviate(List<Move> moves) {
         List<Move> made =
                 moves.stream().filter(move -> PAYING.contains(move.kind())).toList();
         if (made.isEmpty()) {
@@ -235,7 +232,7 @@ final class RivalGrammar implements Grammar {
     private void release(Move lock, long at, List<Move> moves) {
         long due = lock.atSeconds()
                 + lock.number("for")
-                + (lock.flag("grace") ? challenge.world().graceSeconds() : 0)
+                + (MoveSampler.statesGrace(lock) ? challenge.world().graceSeconds() : 0)
                 + sampler.step(600);
         boolean waits = due <= challenge.means().horizonSeconds() && random.nextBoolean();
         Move release = move(MoveKind.RELEASE, waits ? due : at).with("lock", lock.text("name"));

@@ -1,14 +1,10 @@
 package io.omerta.sim.agents.redteam;
 
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /** Fits moves to the hours of a world, which the attacker knows. Among laptops, most drawn moves would otherwise reach nobody. */
 final class Timetable {
@@ -16,9 +12,6 @@ final class Timetable {
     private static final long MARGIN_SECONDS = 180;
 
     private static final long SESSION_SECONDS_MIN = 600;
-
-    /** A period in which a node is online with a neighbour, and after which it confirms nothing for a time. */
-    record Shift(String node, long fromSeconds, long untilSeconds) {}
 
     private final Challenge.World world;
     private final List<String> honest;
@@ -28,36 +21,6 @@ final class Timetable {
         this.world = challenge.world();
         this.honest = challenge.honest();
         this.sampler = sampler;
-    }
-
-    /** The shifts that end, because their node or its last neighbour goes offline, and are long enough to confirm a lock. */
-    List<Shift> shifts() {
-        long[] changes = world.offline().stream()
-                .flatMapToLong(period -> LongStream.of(period.fromSeconds(), period.untilSeconds()))
-                .filter(seconds -> seconds != Challenge.Offline.NEVER)
-                .sorted()
-                .toArray();
-        List<Shift> shifts = new ArrayList<>();
-        for (int node = 0; node < honest.size(); node++) {
-            long from = 0;
-            boolean wasOnShift = true;
-            for (long seconds : changes) {
-                boolean isOnShift = isAccompanied(node, seconds);
-                if (!wasOnShift) {
-                    from = seconds;
-                } else if (!isOnShift && seconds - from > MoneyTerms.HOUR) {
-                    shifts.add(new Shift(honest.get(node), from, seconds));
-                }
-                wasOnShift = isOnShift;
-            }
-        }
-        return shifts;
-    }
-
-    private boolean isAccompanied(int node, long seconds) {
-        return world.isOnline(node, seconds, seconds)
-                && IntStream.range(0, honest.size())
-                        .anyMatch(other -> other != node && world.isOnline(other, seconds, seconds));
     }
 
     /** The move with a partner or an audience that is online, if there is one. */

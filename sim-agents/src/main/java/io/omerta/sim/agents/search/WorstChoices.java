@@ -1,6 +1,5 @@
 package io.omerta.sim.agents.search;
 
-import io.omerta.sim.network.payment.AttackSearch;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +10,7 @@ import java.util.stream.IntStream;
 public final class WorstChoices {
     private WorstChoices() {}
 
-    /** An {@link AttackSearch}. */
+    /** The choices that do most harm. */
     public static List<Integer> of(List<Integer> sizes, int tries, long seed, ToDoubleFunction<List<Integer>> harm) {
         List<SearchSpec.Setting> settings = IntStream.range(0, sizes.size())
                 .mapToObj(place -> new SearchSpec.Setting(

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.sim.agents.decision.Argument;
-import io.omerta.sim.agents.decision.Decision;
-import io.omerta.sim.agents.decision.DecisionModel;
 import io.omerta.sim.agents.decision.DecisionRequest;
 import io.omerta.sim.agents.decision.Domain;
 import io.omerta.sim.agents.decision.LegalAction;
@@ -15,7 +13,6 @@ import io.omerta.sim.agents.decision.LegalAction.Parameter;
 import io.omerta.sim.agents.decision.Mind;
 import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.Observation;
-import io.omerta.sim.agents.decision.UndecidedException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +39,7 @@ class PromptVersionsTest {
             false);
     private static final LlmMind MIND = new LlmMind("Rent.", SETTINGS, Budget.Limits.NONE, Mind.Evidence.LIVE);
     private static final long NOW_MILLIS = 9_000_000;
-    private final AgentPrompt prompt = new ExplainedPrompt(2, 90L, false);
+    private final ExplainedPrompt prompt = new ExplainedPrompt(90);
 
     private static DecisionRequest request(long count, long total) {
         Observation.Activity ended = new Observation.Activity(
@@ -121,23 +118,35 @@ class PromptVersionsTest {
     }
 
     @Test
-    void anOldCassetteKeepsItsPromptAndOnlyThatShowsTimers() {
+    void internalTimersAreNoPartOfAPrompt() {
+        assertEquals(prompt.request(MIND, request(1, 0)), prompt.request(MIND, request(2, 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "3, 2"})
+    void aCassetteOfAnOldPromptIsRefusedAlsoWhereNoRulesAreTold(int lineVersion, int promptVersion) {
         Recording old = new Recording(
                 new ChatPort.Caller("a", 0, 0),
                 Recording.Origin.SYNTHETIC,
-                new Prompt().request(MIND, request(60_000, 60_000)).canonical(),
+                Json.object().put("system", "Choose."),
                 new ChatReply(ChatReply.Ending.CHOSE, "wait", Json.object(), "", 1, 1),
                 1,
-                2);
-        DecisionModel model = new Conversations(
+                lineVersion);
+        ChatPort model = new Conversations(
                         new Conversations.Rules(
                                 Conversations.Mode.REPLAY, "old", List.of(old), old.origin(), Budget.Limits.NONE),
-                        null)
-                .model(MIND, "a", 90L);
+                        null,
+                        "--record",
+                        "--new")
+                .port(MIND, "a");
 
-        assertEquals(Decision.WAIT, model.decide(request(60_000, 60_000)));
-        assertThrows(UndecidedException.class, () -> model.decide(request(65_001, 60_000)));
-        assertEquals(prompt.request(MIND, request(1, 0)), prompt.request(MIND, request(2, 0)));
+        assertEquals(
+                "agent a needs prompt version 5, and old was recorded with version " + promptVersion
+                        + "; record again with --new",
+                assertThrows(
+                                UnusableModelException.class,
+                                () -> model.ask(old.caller(), new ChatRequest(SETTINGS, "Choose.", "", List.of())))
+                        .getMessage());
     }
 
     @Test

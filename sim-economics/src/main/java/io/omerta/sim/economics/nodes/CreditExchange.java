@@ -74,7 +74,8 @@ final class CreditExchange {
     private void fill(Identity buyer, List<Identity> sellers) {
         while (!sellers.isEmpty()) {
             Identity seller = draw(sellers);
-            if (ledger.spendableMicros(seller) >= spec.lotMicros() && ledger.give(seller, buyer, spec.lotMicros())) {
+            if (ledger.spendableMicros(seller) >= spec.lotMicros()) {
+                ledger.give(seller, buyer, spec.lotMicros());
                 double dollars = dollars(spec.lotMicros());
                 seller.save(dollars);
                 buyer.save(-dollars);

@@ -5,10 +5,9 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import java.util.List;
 
-/** Assumptions about attackers, and the behaviour of live nodes that the frozen economy of protocol v2 has only on request. */
+/** Assumptions about attackers, and names for what members always do, which a scenario may list without effect. */
 enum Detail {
     AWAY_CONSUMERS,
-    AWAY_WITNESSES,
     BLIND_RENEWALS,
     SEAMLESS_RENEWALS,
     LATE_CLOSINGS,
@@ -20,14 +19,10 @@ enum Detail {
             new ListSchema<>("details", ChoiceSchema.of(Detail.class), 0, values().length),
             "none",
             "Assumptions about attackers. attackers-everywhere: each member of an attacking group connects to everybody."
-                    + " The other values are for protocol v2; under v3 members always behave as live nodes do.");
+                    + " The other values have no effect, since members always behave as live nodes do.");
 
-    /** Whether members of a protocol v3 economy always behave so. */
+    /** Whether members always behave so. */
     boolean isOfLiveNodes() {
-        return this != AWAY_WITNESSES && this != ATTACKERS_EVERYWHERE;
-    }
-
-    boolean needsNodes() {
-        return this != LASTING_LINKS && this != ATTACKERS_EVERYWHERE;
+        return this != ATTACKERS_EVERYWHERE;
     }
 }

@@ -3,18 +3,16 @@ package io.omerta.sim.economics.nodes;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.record.Highlights;
-import io.omerta.sim.study.Outputs;
 import io.omerta.sim.study.Reporting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The outputs of a replication that depend on the scenario's version or on the command. */
+/** The outputs of a replication: its findings, its headline, and what the command asks for. */
 final class EconomyReporting implements Reporting {
     private static final List<String> RENTAL_COLUMNS = List.of(
             "wanted_s",
@@ -32,46 +30,26 @@ final class EconomyReporting implements Reporting {
     private final NodesStudy study;
     private final List<Group> groups;
     private final History history;
-    private final @Nullable ComplaintGossip complaints;
-    private Outputs outputs = Outputs.UP_TO_VERSION_2;
+    private final ComplaintGossip complaints;
     private @Nullable Consumer<List<String>> rentals;
 
-    EconomyReporting(NodesStudy study, List<Group> groups, History history, @Nullable ComplaintGossip complaints) {
+    EconomyReporting(NodesStudy study, List<Group> groups, History history, ComplaintGossip complaints) {
         this.complaints = complaints;
         this.study = study;
         this.groups = groups;
         this.history = history;
     }
 
-    @Override
-    public void follow(Outputs wanted) {
-        outputs = wanted;
-    }
-
     /** The founders have their money and prices, and nobody has traded yet. */
     void founded() {
-        if (outputs.beginsOnDayZero()) {
-            history.sampleStart();
-        }
+        history.sampleStart();
     }
 
     Findings findings() {
-        return new Findings(groups, history, outputs);
+        return new Findings(groups, history);
     }
 
     Highlights highlights() {
-        if (!outputs.stacksDemand()) {
-            return new Highlights(
-                    "demand served: {trade.served}; welfare: {welfare}",
-                    List.of(
-                            "trade.served",
-                            "trade.served_last_year",
-                            "welfare",
-                            "demand-served",
-                            "price-median",
-                            "money-per-member"),
-                    List.of());
-        }
         // The mean of several years hides a market that has collapsed.
         boolean hasYears = study.days() > Population.YEAR_DAYS;
         List<String> lead = new ArrayList<>(hasYears ? List.of("trade.served_last_year") : List.of());
@@ -122,9 +100,6 @@ final class EconomyReporting implements Reporting {
     /** Members have their numbers of the table "members". */
     @Override
     public @Nullable Map<String, Object> payload(String type, int target, long a, long b, long c) {
-        if (!outputs.namesPayloads()) {
-            return null;
-        }
         Map<String, Object> fields = new LinkedHashMap<>();
         switch (type) {
             case "day" -> fields.put("day", b);
@@ -138,14 +113,12 @@ final class EconomyReporting implements Reporting {
             case "economy: listed job arrives" -> fields.put("job", a);
             case "economy: complaints cross a link" -> fields.put(
                     "accusers",
-                    Objects.requireNonNull(complaints)
+                    complaints
                             .accusersUnderWay()
                             .map(accuser -> MemberTable.number(groups, accuser.number))
                             .toList());
-            case "economy: session ends", "economy: lock is firm" -> member(fields, "provider", target);
-            case "economy: renewal is due",
-                    "economy: waiting job asks again",
-                    "economy: witnesses no longer needed" -> member(fields, "consumer", target);
+            case "economy: session ends" -> member(fields, "provider", target);
+            case "economy: renewal is due", "economy: waiting job asks again" -> member(fields, "consumer", target);
             default -> {
                 if ((a | b | c) != 0) {
                     fields.put("numbers", List.of(a, b, c));

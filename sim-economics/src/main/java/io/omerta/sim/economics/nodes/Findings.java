@@ -9,7 +9,6 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
-import io.omerta.sim.study.Outputs;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.StackPanel;
 import java.math.BigDecimal;
@@ -143,13 +142,11 @@ final class Findings {
 
     private final List<Group> groups;
     private final History history;
-    private final Outputs outputs;
     private final Track honest;
     private final Track attackers;
     private final List<Observation> seen = new ArrayList<>();
 
-    Findings(List<Group> groups, History history, Outputs outputs) {
-        this.outputs = outputs;
+    Findings(List<Group> groups, History history) {
         this.groups = groups;
         this.history = history;
         this.honest = history.side(false);
@@ -234,7 +231,6 @@ final class Findings {
                 "longest wait for a session",
                 "h",
                 most(honest, group -> (double) group.waitSecondsMax / MoneyTerms.HOUR));
-        add("trade.held_up", "sessions held up by witnesses", "%", 100 * all.per(Flow.HELD_UP, Flow.SESSIONS));
         add(
                 "money.issued_last_year",
                 "money issued to honest members in the last 365 days",
@@ -351,7 +347,7 @@ final class Findings {
     private void add(Measure measure, String name, String label, Period period) {
         Observation one =
                 new Observation(name, label, measure.unit(), measure.value().applyAsDouble(period));
-        if (measure.equals(GINI) && outputs.namesCoefficients()) {
+        if (measure.equals(GINI)) {
             one = one.as(MetricKind.COEFFICIENT);
         }
         seen.add(
@@ -361,14 +357,11 @@ final class Findings {
     }
 
     List<Panel> panels() {
-        boolean isStacked = outputs.stacksDemand();
         List<Panel> panels = new ArrayList<>();
         if (honest.chartDays().length == 0) {
             return panels;
         }
-        if (isStacked) {
-            panels.addAll(outcomes());
-        }
+        panels.addAll(outcomes());
         panels.add(panel("demand-served", "", SERVED, List.of(curve("honest members", SERVED, honest))));
         panels.add(panel("price-median", "", PRICE, List.of(curve("honest members", PRICE, honest))));
         panels.add(panel("money-per-member", "", MONEY, List.of(curve("honest members", MONEY, honest))));
@@ -377,7 +370,7 @@ final class Findings {
                     .filter(group -> measure.applies().test(group.spec))
                     .map(group -> curve(group.spec.name(), measure, history.of(group)))
                     .toList();
-            boolean isInStack = isStacked && List.of(NO_MONEY, NO_SELLER).contains(measure);
+            boolean isInStack = List.of(NO_MONEY, NO_SELLER).contains(measure);
             if (!isInStack && curves.size() > (List.of(SERVED, PRICE, MONEY).contains(measure) ? 1 : 0)) {
                 panels.add(panel(
                         "groups-" + measure.name().replaceAll("[._]", "-"),

@@ -39,7 +39,6 @@ enum Flow {
     // Counts, and sums of times.
     SESSIONS,
     WAIT_SECONDS,
-    HELD_UP,
     NEWCOMERS,
     NEWCOMERS_SERVED,
     NEWCOMER_DAYS,

@@ -73,11 +73,10 @@ record GroupSpec(
             "Whether a member never returns to a provider that has failed it. A node only asks it last.");
 
     private static final Key<Long> PRICE = Key.withDefault(
-                    "price",
-                    new QuantitySchema(Dimension.MONEY, 0, MoneyTerms.RATE_MAX, false),
-                    "2 cr",
-                    "Price of a VM hour; 0 cr for free leases. Newcomers that are not nodes scale it by how far their group's prices have moved.")
-            .withDefaultFrom(3, "1 cr");
+            "price",
+            new QuantitySchema(Dimension.MONEY, 0, MoneyTerms.RATE_MAX, false),
+            "1 cr",
+            "Price of a VM hour; 0 cr for free leases. Newcomers that are not nodes scale it by how far their group's prices have moved.");
     private static final Key<Double> SPREAD = Key.withDefault(
             "spread",
             new NumberSchema(new Range(0, true, 3, true)),
@@ -163,8 +162,7 @@ record GroupSpec(
             "no VMs",
             "What each member offers.");
     private static final Key<TraderSpec> DECIDES = Key.withDefault(
-                    "decides", TraderKinds.UNION, "{type: steady}", "The trader that makes each member's decisions.")
-            .withDefaultFrom(3, "{type: node}");
+            "decides", TraderKinds.UNION, "{type: node}", "The trader that makes each member's decisions.");
 
     static final SchemaNode<GroupSpec> SCHEMA = ObjectSchema.of(
             "a group",

@@ -1,10 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Account;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** An account in the {@link Ledger}. A steward is no more than this; a member is an {@link Identity}. */
 sealed class Holder implements Account permits Identity {
@@ -15,12 +12,6 @@ sealed class Holder implements Account permits Identity {
     long holdingMicros;
 
     boolean isOnline = true;
-
-    @Nullable
-    MoneyLock lastLock;
-
-    /** The witnesses that its last lock names. */
-    List<Identity> witnesses = List.of();
 
     Holder(int number) {
         this.number = number;

@@ -3,7 +3,6 @@ package io.omerta.sim.economics.nodes;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Spending;
-import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Offer;
 import io.omerta.sim.economics.nodes.api.Trader;
@@ -103,10 +102,6 @@ final class Identity extends Holder implements Offer {
     /** Its times online, for its allowance: since it joined. */
     List<long[]> onlineSpans(long nowSeconds) {
         return List.of(new long[] {Ledger.EPOCH_SECONDS + (long) joinedDay * MoneyTerms.DAY, nowSeconds});
-    }
-
-    ProviderPolicy policy() {
-        return new ProviderPolicy(belief, change -> {});
     }
 
     /** Whether it offers VMs of a size, taken or not. */

@@ -66,17 +66,6 @@ final class Issuance implements Issuer {
         }
     }
 
-    /** The last stewards divide their reserves among accomplices and disappear. */
-    void steal(int count, List<Identity> accomplices) {
-        for (int i = 0; i < count && !stewards.isEmpty(); i++) {
-            Holder thief = stewards.remove(stewards.size() - 1);
-            for (int left = accomplices.size(); left > 0; left--) {
-                give(thief, accomplices.get(left - 1), ledger.spendableMicros(thief) / left);
-            }
-            thief.isOnline = false;
-        }
-    }
-
     @Override
     public long nowSeconds() {
         return ledger.nowSeconds();
@@ -117,14 +106,12 @@ final class Issuance implements Issuer {
 
     @Override
     public long depositMicros() {
-        return ledger.depositMicros();
+        return ledger.feeMicros();
     }
 
     @Override
     public boolean give(Account giver, Account receiver, long micros) {
-        if (!ledger.give((Holder) giver, (Holder) receiver, micros)) {
-            return false;
-        }
+        ledger.give((Holder) giver, (Holder) receiver, micros);
         if (!(giver instanceof Identity)) {
             issued(receiver, micros);
         } else if (!(receiver instanceof Identity)) {

@@ -3,26 +3,41 @@ package io.omerta.sim.economics.nodes;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.peer.v3.Balances;
+import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.BeyondLimit;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The accounts, the member list and the clock of an economy. A subclass keeps the money in the ledger of one version of the protocol. */
-abstract sealed class Ledger permits V2Ledger, V3Ledger {
+/**
+ * The accounts, the member list and the clock of an economy. It writes members' statements into one {@link History}, which every node
+ * that is online would hold. Nobody signs rivals here, so the statements need no signatures.
+ */
+final class Ledger {
     static final double CREDIT = 1e6;
     static final int ACCOUNTS_MAX = 1_000_000;
 
-    /** The same as in the workload {@code payments}, so that deposits return at the same moments. */
+    /** What clocks show when the run begins. */
     static final long EPOCH_SECONDS = 1_700_000_000L;
 
     /** A lock lasts this much longer than its work, since the provider may wait before it begins. */
@@ -36,61 +51,23 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
     private long createdMicros;
     private long digest;
 
-    Ledger(EventKernel kernel) {
+    private final Network network;
+    private final History history;
+    private final Stewardship stewardship;
+    private final Providers providers;
+    private final Map<Hash, Fact.Lock> open = new LinkedHashMap<>();
+    private long statements;
+    private long candidates;
+    private long burntMicros;
+
+    Ledger(EventKernel kernel, NodesStudy.Rules rules, long grantMicros, RandomStream random) {
         this.kernel = kernel;
+        MoneyTerms locks = MoneyTerms.of(new TreeMap<>()).withGrace((long) rules.graceDays() * MoneyTerms.DAY, 0);
+        this.network = new Network(hash(-1), locks, LedgerTerms.STANDARD);
+        this.providers = new Providers(this, rules.memberTrustSeconds());
+        this.history = new History(new PlainStore(), network.ledger(), Stewardship.founding(grantMicros), providers);
+        this.stewardship = new Stewardship(this, random);
     }
-
-    abstract MoneyTerms terms();
-
-    /** Everybody's balances. */
-    abstract Settled settled();
-
-    /** Called once. */
-    abstract Providers providers();
-
-    /** Called before the next day changes anything, and at the end of the run. */
-    void endDay() {}
-
-    /** Called daily, when it is known who is online and who signs. */
-    abstract void endTurns(int day);
-
-    /** @param witnesses how many of those that the member list names are silent, besides the steward */
-    void silence(boolean isStewardSilent, int witnesses) {}
-
-    /** False while nobody can sign an admission. */
-    boolean admits() {
-        return true;
-    }
-
-    /** What a gift takes besides its amount. */
-    abstract long depositMicros();
-
-    abstract long spendableMicros(Holder payer, List<Identity> witnesses);
-
-    /** How long the account must wait until it can lock without its silent witnesses; 0 if it can lock now. */
-    abstract long heldUpSeconds(Holder payer);
-
-    /** The account's next lock, not yet signed. */
-    abstract MoneyLock draft(
-            Holder payer, Holder payee, long micros, long rateMicros, long seconds, List<Identity> witnesses);
-
-    abstract void lock(Holder payer, MoneyLock lock, List<Identity> witnesses);
-
-    abstract void close(Holder payer, Holder payee, MoneyLock lock, long micros);
-
-    /** The protocol's part of {@link #give}. */
-    abstract void pay(Holder payer, Holder payee, long micros);
-
-    /** The protocol's part of {@link #create}. */
-    abstract void credit(Holder receiver, long micros);
-
-    /** The metrics that only this version of the protocol has. */
-    List<Observation> observations() {
-        return List.of();
-    }
-
-    /** Compares all accounts. Nothing can be paid afterwards. */
-    abstract Check audit();
 
     /** Stands in for a hash or a key: nothing is signed here, so it only has to be unique. */
     static Hash hash(long number) {
@@ -129,7 +106,7 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
         return holder;
     }
 
-    /** Creates money: a founder's grant, a reserve, or the reward of a control. */
+    /** Creates money: a founder's balance, a grant, or the reward of a control. */
     void create(Holder receiver, long micros) {
         if (micros < 0) {
             throw new Plugged.Refused("creates " + text(micros) + "; an amount is at least 0");
@@ -138,32 +115,27 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
             throw new BeyondLimit("the economy has more than 2^60 micro-credits; lower its balances or its supply");
         }
         createdMicros += micros;
-        credit(receiver, micros);
+        if (micros > 0) { // only an admission creates money
+            stewardship.admit(receiver.id, history.ledger().account(receiver.id).grantMicros() + micros);
+        }
         add(receiver, micros);
     }
 
-    void add(Holder holder, long micros) {
+    private void add(Holder holder, long micros) {
         holder.holdingMicros += micros;
         digest = 31 * (31 * digest + holder.number) + micros;
     }
 
-    long spendableMicros(Holder payer) {
-        return spendableMicros(payer, List.of());
-    }
-
-    /** A gift; false if witnesses hold it up. */
-    boolean give(Holder payer, Holder payee, long micros) {
+    void give(Holder payer, Holder payee, long micros) {
         long spendable = spendableMicros(payer);
         if (micros < 0 || micros > spendable) {
             throw overspending(micros, spendable);
         }
-        if (heldUpSeconds(payer) > 0) {
-            return false;
-        }
         if (micros > 0) {
-            pay(payer, payee, micros);
+            enter(payer, new Fact.Payment(nextId(), payer.id, history.ledger().head(payer.id), payee.id, micros));
+            add(payer, -micros);
+            add(payee, micros);
         }
-        return true;
     }
 
     static Plugged.Refused overspending(long micros, long spendableMicros) {
@@ -175,8 +147,8 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
         return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " cr";
     }
 
-    /** @param burntMicros the fees that have left the ledger */
-    Check compareAccounts(Settled settled, long burntMicros) {
+    private Check compareAccounts() {
+        Settled settled = settled();
         long sum = burntMicros;
         int differing = 0;
         for (Holder holder : accounts) {
@@ -190,5 +162,138 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
                 sum == createdMicros && differing == 0,
                 text(sum) + " of " + text(createdMicros) + "; " + differing + " of " + accounts.size()
                         + " accounts differ");
+    }
+
+    Network network() {
+        return network;
+    }
+
+    History history() {
+        return history;
+    }
+
+    Stewardship stewardship() {
+        return stewardship;
+    }
+
+    Hash nextId() {
+        return hash(statements++);
+    }
+
+    void publish(Fact fact) {
+        if (!history.add(fact)) {
+            throw new IllegalStateException("the ledger refuses " + fact);
+        }
+        if (fact instanceof Fact.Candidate candidate) {
+            candidates++;
+            stewardship.added(candidate);
+        }
+    }
+
+    MoneyTerms terms() {
+        return network.locks();
+    }
+
+    Settled settled() {
+        return new Balances(history, history.ledger());
+    }
+
+    Providers providers() {
+        return providers;
+    }
+
+    /** Called before the next day changes anything, and at the end of the run. */
+    void endDay() {
+        stewardship.endDay();
+        providers.review();
+    }
+
+    /** Called daily, when it is known who is online and who signs. */
+    void endTurns(int day) {
+        stewardship.beginOffice(day);
+    }
+
+    /** @param witnesses how many of those that the member list names are silent, besides the steward */
+    void silence(boolean isStewardSilent, int witnesses) {
+        stewardship.silence(isStewardSilent, witnesses);
+    }
+
+    /** False while nobody can sign an admission. */
+    boolean admits() {
+        return stewardship.isStewardOnline();
+    }
+
+    /** What a gift takes besides its amount. */
+    long feeMicros() {
+        return network.ledger().feeMicros();
+    }
+
+    long spendableMicros(Holder payer) {
+        return Math.min(MoneyTerms.AMOUNT_MAX, LedgerNode.spendableMicros(history, payer.id));
+    }
+
+    /** The account's next lock, not yet signed. */
+    MoneyLock draft(Holder payer, Holder payee, long micros, long rateMicros, long seconds) {
+        long now = nowSeconds();
+        return new MoneyLock(
+                nextId(),
+                payer.id,
+                history.ledger().head(payer.id),
+                payee.id,
+                micros,
+                rateMicros,
+                now,
+                now + seconds + SLACK_SECONDS + terms().graceSeconds(),
+                List.of(),
+                0,
+                List.of());
+    }
+
+    void lock(Holder payer, MoneyLock lock) {
+        Fact.Lock fact = new Fact.Lock(
+                lock.id(), payer.id, lock.before(), lock.provider(), lock.amountMicros(), lock.serveUntilSeconds());
+        open.put(fact.id(), fact);
+        enter(payer, fact);
+    }
+
+    void close(Holder payer, Holder payee, MoneyLock lock, long micros) {
+        publish(new Fact.Outcome(nextId(), Objects.requireNonNull(open.remove(lock.id())), micros));
+        add(payer, -micros);
+        add(payee, micros);
+        if (payer instanceof Identity consumer) {
+            consumer.spending.add(micros, nowSeconds());
+            consumer.spending.micros(nowSeconds()); // drops the days that no longer count
+        }
+    }
+
+    private void enter(Holder payer, Fact.Entry entry) {
+        publish(entry);
+        add(payer, -network.ledger().feeMicros());
+        burntMicros += network.ledger().feeMicros();
+    }
+
+    List<Observation> observations() {
+        long undecided = history.slots().unsealed().stream()
+                .filter(slot -> history.slots().decided(slot) == null)
+                .count();
+        return List.of(
+                new Observation(
+                        "ledger.undecided",
+                        "payments, locks and closings that are not decided at the end",
+                        "%",
+                        100.0 * undecided / candidates),
+                new Observation(
+                        "ledger.limit_reached",
+                        "locks that a provider refused at its limits, also in the warm-up",
+                        "",
+                        (double) providers.limitsReached()));
+    }
+
+    /** Compares all accounts; nothing can be paid afterwards. A run that is cut short has open locks, which are released for nothing first. */
+    Check audit() {
+        open.values().forEach(lock -> publish(new Fact.Outcome(nextId(), lock, 0)));
+        open.clear();
+        Audit.of(history.ledger(), network.ledger());
+        return compareAccounts();
     }
 }

@@ -55,9 +55,9 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
     @Override
     public boolean give(Offer receiver, long micros) {
         economy.requireDailyTurn("give");
-        boolean isPaid = economy.ledger.give(self, provider(receiver), micros);
-        self.group.add(Flow.GIFTS, isPaid ? micros / Ledger.CREDIT : 0);
-        return isPaid;
+        economy.ledger.give(self, provider(receiver), micros);
+        self.group.add(Flow.GIFTS, micros / Ledger.CREDIT);
+        return true;
     }
 
     @Override
@@ -75,47 +75,38 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
 
     @Override
     public boolean complain(PeerId provider) {
-        return economy.complaints != null && economy.complaints.complain(self, provider);
+        return economy.complaints.complain(self, provider);
     }
 
     @Override
     public void withdrawComplaint(PeerId provider) {
-        if (economy.complaints != null) {
-            economy.complaints.withdraw(self, provider);
-        }
+        economy.complaints.withdraw(self, provider);
     }
 
     @Override
     public int complaints(PeerId provider) {
         int[] count = {0};
-        if (economy.complaints != null) {
-            economy.complaints
-                    .of(self)
-                    .read(
-                            nowSeconds(),
-                            accuser -> false,
-                            (accuser, complaint, weight) ->
-                                    count[0] += complaint.provider().equals(provider) ? 1 : 0);
-        }
+        economy.complaints
+                .of(self)
+                .read(
+                        nowSeconds(),
+                        accuser -> false,
+                        (accuser, complaint, weight) ->
+                                count[0] += complaint.provider().equals(provider) ? 1 : 0);
         return count[0];
     }
 
     @Override
     public ToIntFunction<PeerId> complaintWeights(Predicate<PeerId> isDisbelieved) {
-        if (economy.complaints == null) {
-            return provider -> 0;
-        }
         Map<PeerId, Integer> weights = economy.complaints.of(self).weightsPermille(nowSeconds(), isDisbelieved);
         return provider -> weights.getOrDefault(provider, 0);
     }
 
     @Override
     public List<PeerId> accused() {
-        return economy.complaints == null
-                ? List.of()
-                : economy.complaints.of(self).own(nowSeconds()).stream()
-                        .map(Complaint::provider)
-                        .toList();
+        return economy.complaints.of(self).own(nowSeconds()).stream()
+                .map(Complaint::provider)
+                .toList();
     }
 
     @Override

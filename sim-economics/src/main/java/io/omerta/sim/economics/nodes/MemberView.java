@@ -153,17 +153,18 @@ record MemberView(Identity self, NodeEconomy economy) implements Member {
     @Override
     public boolean give(Member receiver, long micros) {
         economy.requireDailyTurn("give");
-        return economy.ledger.give(self, identity(receiver), micros);
+        economy.ledger.give(self, identity(receiver), micros);
+        return true;
     }
 
     @Override
     public boolean fakePurchase(Member seller, long micros) {
-        boolean isPaid = give(seller, micros);
-        if (isPaid && micros > 0) {
+        give(seller, micros);
+        if (micros > 0) {
             self.group.add(Flow.FAKE_SALES, 1);
             economy.issuance.sold(identity(seller), micros);
         }
-        return isPaid;
+        return true;
     }
 
     @Override

@@ -1,18 +1,15 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rental.PriceLimit;
 import io.omerta.sim.economics.nodes.api.Offer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** The members that are online. Each identity's neighbours are a uniform sample of them that changes only as members come and go. */
 final class Neighbourhood {
     private final int size;
     private final List<Identity> members = new ArrayList<>();
-    private final boolean linksLast;
     private final boolean attackersIntrude;
 
     /** Attackers that are everybody's neighbours. */
@@ -20,33 +17,22 @@ final class Neighbourhood {
 
     Neighbourhood(int size, NodesStudy.Rules rules) {
         this.size = size;
-        this.linksLast = rules.has(Detail.LASTING_LINKS);
-        this.attackersIntrude = rules.has(Detail.ATTACKERS_EVERYWHERE);
+        this.attackersIntrude = rules.details().contains(Detail.ATTACKERS_EVERYWHERE);
     }
 
     List<Identity> members() {
         return members;
     }
 
-    /** Reservoir sampling: a newcomer enters about as many lists as any other member is in. */
     void add(Identity newcomer) {
-        for (int i = 0; i < size && !linksLast && !newcomer.isFounder && members.size() > size; i++) {
-            List<Identity> theirs = members.get(newcomer.random.nextInt(members.size())).neighbours;
-            if (!theirs.isEmpty() && !theirs.contains(newcomer)) {
-                theirs.set(newcomer.random.nextInt(theirs.size()), newcomer);
-            }
-        }
         members.add(newcomer);
         if (attackersIntrude && newcomer.group.isAttacker) {
             intruders.add(newcomer);
         }
     }
 
-    /** With lasting links, members that lack neighbours take turns to call a random member, which always accepts. */
+    /** Members that lack neighbours take turns to call a random member, which always accepts. */
     void day() {
-        if (!linksLast) {
-            return;
-        }
         int sought = Math.min(size, members.size() - 1);
         List<Identity> seeking = new ArrayList<>(members);
         while (!seeking.isEmpty()) {
@@ -66,9 +52,7 @@ final class Neighbourhood {
     void remove(Identity member) {
         members.remove(member);
         intruders.remove(member);
-        if (linksLast) {
-            member.neighbours.forEach(other -> other.neighbours.remove(member));
-        }
+        member.neighbours.forEach(other -> other.neighbours.remove(member));
         member.neighbours.clear();
         member.neighbours.trimToSize();
     }
@@ -118,21 +102,5 @@ final class Neighbourhood {
             offers.removeAll(consumer.avoided);
         }
         return PriceLimit.cheapestMicros(cheapest, sellers);
-    }
-
-    /** Its witnesses so far while they are all online, else its five most trusted neighbours; none if there are too few. */
-    List<Identity> witnesses(Identity consumer, long nowSeconds) {
-        if (!consumer.witnesses.isEmpty() && consumer.witnesses.stream().allMatch(Identity::isOnline)) {
-            return consumer.witnesses;
-        }
-        record Trusted(Identity peer, long micros) {}
-        List<Identity> chosen = of(consumer).stream()
-                .filter(peer -> peer != consumer)
-                .map(peer -> new Trusted(peer, consumer.belief.believedMicros(peer.id, nowSeconds)))
-                .sorted(Comparator.comparingLong(trusted -> -trusted.micros()))
-                .limit(MoneyLock.CABAL)
-                .map(Trusted::peer)
-                .toList();
-        return chosen.size() < MoneyLock.CABAL ? List.of() : chosen;
     }
 }

@@ -43,8 +43,7 @@ final class NodeEconomy implements ReplicationModel {
     final Statements statements = new Statements();
     final Neighbourhood neighbourhood;
 
-    /** Null on protocol v2. */
-    final @Nullable ComplaintGossip complaints;
+    final ComplaintGossip complaints;
 
     private final NodesStudy study;
     private final EventKernel kernel;
@@ -69,15 +68,13 @@ final class NodeEconomy implements ReplicationModel {
         this.kernel = kernel;
         this.groups =
                 study.groups().stream().map(group -> new Group(group, teams)).toList();
-        this.ledger = study.rules().isV3()
-                ? new V3Ledger(
-                        kernel, study.rules(), study.supply().spec().grantMicros(), streams.stream("economy.witnesses"))
-                : new V2Ledger(kernel, study.rules());
+        this.ledger = new Ledger(
+                kernel, study.rules(), study.supply().spec().grantMicros(), streams.stream("economy.witnesses"));
         this.cloud = new Cloud(study.cloud());
         this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules());
         this.issuance = new Issuance(study, ledger, neighbourhood, streams.stream("economy.supply"));
         this.admissions = new Admissions(study.admission(), issuance, ledger.listed());
-        this.complaints = study.rules().isV3() ? new ComplaintGossip(kernel, ledger, neighbourhood, admissions) : null;
+        this.complaints = new ComplaintGossip(kernel, ledger, neighbourhood, admissions);
         this.prices = new HonestPrices(neighbourhood.members());
         this.hasNodes = study.hasNodes();
         this.population = new Population(study.days(), ledger, neighbourhood, admissions, streams);
@@ -136,9 +133,7 @@ final class NodeEconomy implements ReplicationModel {
         }
         neighbourhood.day();
         admissions.day(day);
-        if (complaints != null) {
-            complaints.day();
-        }
+        complaints.day();
         issuance.day();
         if (day == 0) {
             reporting.founded();
@@ -174,7 +169,6 @@ final class NodeEconomy implements ReplicationModel {
                 if (shock.day() == day) {
                     List<Identity> members =
                             group.people.stream().filter(Identity::isOnline).toList();
-                    issuance.steal(shock.stewardsSteal(), members);
                     int[] order = IntStream.range(0, members.size()).toArray();
                     departures.shuffle(order);
                     Arrays.stream(order)

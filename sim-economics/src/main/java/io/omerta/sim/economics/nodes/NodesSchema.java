@@ -60,9 +60,8 @@ public final class NodesSchema implements StudyKinds {
 
     private static final Key<Long> DAYS =
             Key.withDefault("days", new IntegerSchema(1, 18_250), "1825", "Days on which members trade.");
-    private static final Key<SupplySpec> SUPPLY = Key.withDefault(
-                    "supply", SupplyKinds.UNION, "{type: treasury}", "How money reaches members.")
-            .withDefaultFrom(3, "{type: grant}");
+    private static final Key<SupplySpec> SUPPLY =
+            Key.withDefault("supply", SupplyKinds.UNION, "{type: grant}", "How money reaches members.");
     private static final Key<List<Written<GroupSpec>>> GROUPS =
             Key.required("groups", Written.list("groups", GroupSpec.SCHEMA, 1, 32), "The groups of members.");
     private static final Key<Cloud.Spec> CLOUD =
@@ -107,29 +106,16 @@ public final class NodesSchema implements StudyKinds {
             ProbabilitySchema.share(),
             "0",
             "Share of days on which a seller's availability follows a draw common to all. Sellers of equal availability are correlated by its square.");
-    private static final Key<Long> STAMP = Key.withDefault(
-                    "stamp",
-                    QuantitySchema.moneyAtMost(MoneyTerms.STAMP_MAX),
-                    "0.01 cr",
-                    "The deposit that each lock holds for 30 days.")
-            .upToVersion(2, "protocol v3 has no deposits, and each entry burns 0.001 cr");
     private static final Key<Integer> GRACE = Key.withDefault(
             "grace",
-            Days.between(0, MoneyTerms.GRACE_DAYS_MAX),
+            Days.between(Network.GRACE_DAYS_MIN, MoneyTerms.GRACE_DAYS_MAX),
             MoneyTerms.GRACE_DAYS + " d",
-            "The network's grace period for claims. Protocol v2 holds a deposit this much longer, and protocol v3 needs at least 7 d.");
-    private static final Key<Boolean> WITNESSES = Key.withDefault(
-                    "witnesses",
-                    new BooleanSchema(),
-                    "false",
-                    "Whether a session's lock names five witnesses, four of which must sign any next lock within a day.")
-            .upToVersion(2, "in protocol v3 the member list names the witnesses, and they are always simulated");
+            "The network's grace period for claims.");
     private static final Key<Long> MEMBER_TRUST = Key.withDefault(
-                    "member_trust",
-                    new QuantitySchema(Dimension.DURATION, 0, 10_000 * VirtualTime.HOUR, false),
-                    TrustLimits.MEMBER_HOURS + " h",
-                    "The service, at its configured price, for which a provider trusts each listed member while nothing becomes firm.")
-            .fromVersion(3);
+            "member_trust",
+            new QuantitySchema(Dimension.DURATION, 0, 10_000 * VirtualTime.HOUR, false),
+            TrustLimits.MEMBER_HOURS + " h",
+            "The service, at its configured price, for which a provider trusts each listed member while nothing becomes firm.");
     private static final Key<Boolean> PREPAID = Key.withDefault(
             "prepaid",
             new BooleanSchema(),
@@ -148,7 +134,7 @@ public final class NodesSchema implements StudyKinds {
     public List<Kind<? extends EconomicStudy>> kinds() {
         return List.of(Kind.of(
                 "nodes",
-                "Years of trade under the ledger, trust limits and monetary policy that live nodes run, beside a cloud.",
+                "Years of trade under the ledger, trust limits and grants that live nodes run, beside a cloud.",
                 List.of(
                         DAYS,
                         SUPPLY,
@@ -161,9 +147,7 @@ public final class NodesSchema implements StudyKinds {
                         HOME_CAPITAL,
                         NEIGHBOURS,
                         SHARED,
-                        STAMP,
                         GRACE,
-                        WITNESSES,
                         MEMBER_TRUST,
                         PREPAID,
                         SESSION,
@@ -185,20 +169,15 @@ public final class NodesSchema implements StudyKinds {
                         fields.get(ENERGY),
                         fields.get(HOME_CAPITAL) * fields.get(CLOUD).capitalDollars()),
                 new NodesStudy.Rules(
-                        fields.reading().version() >= 3,
-                        Objects.requireNonNullElse(fields.find(STAMP), 0L),
                         fields.get(GRACE),
-                        Objects.requireNonNullElse(fields.find(WITNESSES), false),
-                        Objects.requireNonNullElse(fields.find(MEMBER_TRUST), 0L) / VirtualTime.SECOND,
+                        fields.get(MEMBER_TRUST) / VirtualTime.SECOND,
                         fields.get(PREPAID),
                         Objects.requireNonNullElse(fields.find(Detail.KEY), List.of())),
                 fields.get(NEIGHBOURS).intValue(),
                 fields.get(SHARED),
                 fields.find(SESSION),
                 fields.get(ADMISSION));
-        if (study.rules().isV3()) {
-            checkV3(fields, study.rules());
-        }
+        checkDetails(fields, study.rules());
         checkGroups(fields, study);
         checkShocks(fields, study);
         checkJobs(fields, study);
@@ -209,24 +188,12 @@ public final class NodesSchema implements StudyKinds {
         return written.stream().map(Written::value).toList();
     }
 
-    private static void checkV3(Fields fields, NodesStudy.Rules rules) {
-        if (rules.graceDays() < Network.GRACE_DAYS_MIN) {
-            fields.problem(
-                    GRACE,
-                    "protocol v3 has no grace period of " + rules.graceDays() + " d",
-                    "give " + Network.GRACE_DAYS_MIN + " d to " + MoneyTerms.GRACE_DAYS_MAX + " d");
-        }
+    private static void checkDetails(Fields fields, NodesStudy.Rules rules) {
         rules.details().stream().filter(Detail::isOfLiveNodes).forEach(detail -> fields.reading()
                 .notes()
                 .unused(
                         "the detail " + ChoiceSchema.word(detail),
                         "members always behave as live nodes do; remove it"));
-        if (rules.has(Detail.AWAY_WITNESSES)) {
-            fields.problem(
-                    Detail.KEY,
-                    "the detail away-witnesses has no meaning in schema_version 3",
-                    "a witness that is away never testifies there; remove it");
-        }
     }
 
     private static void checkGroups(Fields fields, NodesStudy study) {
@@ -252,26 +219,12 @@ public final class NodesSchema implements StudyKinds {
 
     private static void checkShocks(Fields fields, NodesStudy study) {
         List<String> names = study.groups().stream().map(GroupSpec::name).toList();
-        int stewards = study.rules().isV3() ? 1 : study.supply().spec().stewards();
-        int thieves = 0;
         for (Written<Shock> written : fields.get(SHOCKS)) {
             Shock shock = written.value();
             checkDay(fields, written, "at", "shock", shock.day());
             String group = shock.group();
             if (group != null && !names.contains(group)) {
                 written.problem(fields, "group", "unknown group \"" + group + "\"", NearestMatch.hint(group, names));
-            }
-            thieves += shock.stewardsSteal();
-            if (shock.stewardsSilent() > stewards || (shock.stewardsSteal() > 0 && thieves > stewards)) {
-                written.problem(
-                        fields,
-                        shock.stewardsSilent() > stewards ? "stewards_silent" : "stewards_steal",
-                        study.rules().isV3()
-                                ? "protocol v3 has one steward"
-                                : "the supply has only " + stewards + " stewards",
-                        study.rules().isV3()
-                                ? "give 0 or 1"
-                                : "lower the number, or set \"supply: {type: treasury, stewards: N}\"");
             }
         }
     }

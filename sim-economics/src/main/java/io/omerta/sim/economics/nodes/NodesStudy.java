@@ -43,22 +43,7 @@ record NodesStudy(
     /** What a served hour costs a member. */
     record Costs(double energyDollars, double capitalDollars) {}
 
-    /**
-     * @param stampMicros of protocol v2 only, as is {@code hasWitnesses}
-     * @param memberTrustSeconds of protocol v3 only
-     */
-    record Rules(
-            boolean isV3,
-            long stampMicros,
-            int graceDays,
-            boolean hasWitnesses,
-            long memberTrustSeconds,
-            boolean isPrepaid,
-            List<Detail> details) {
-        boolean has(Detail detail) {
-            return (isV3 && detail.isOfLiveNodes()) || details.contains(detail);
-        }
-    }
+    record Rules(int graceDays, long memberTrustSeconds, boolean isPrepaid, List<Detail> details) {}
 
     /** A job at a given time, between founders by their numbers. */
     record ListedJob(long atNanos, int consumer, @Nullable Long provider, double hours) {}
@@ -101,12 +86,6 @@ record NodesStudy(
         if (jobs.isEmpty() && groups.stream().allMatch(group -> group.buys() == null)) {
             idle.add("no group buys, so there is no demand to serve");
         }
-        if (rules.has(Detail.AWAY_WITNESSES) && !rules.hasWitnesses()) {
-            idle.add("the detail away-witnesses has no effect without \"witnesses: true\"");
-        }
-        if (!rules.isV3() && !hasNodes() && rules.details().stream().anyMatch(Detail::needsNodes)) {
-            idle.add("details of outages and renewals have no effect without \"decides: {type: node}\"");
-        }
         for (Shock shock : shocks) {
             if (shock.demand() != 1
                     && groups.stream().filter(shock::concerns).allMatch(group -> group.buys() == null)) {
@@ -126,13 +105,9 @@ record NodesStudy(
         return idle;
     }
 
-    public boolean runsProtocolV3() {
-        return rules.isV3();
-    }
-
     @Override
     public double paidRentalsKept() {
-        return rules.isV3() ? ExpectedRentals.of(this) : 0;
+        return ExpectedRentals.of(this);
     }
 
     @Override

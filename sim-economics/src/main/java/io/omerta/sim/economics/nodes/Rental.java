@@ -23,8 +23,7 @@ final class Rental {
 
     long leftSeconds;
 
-    // Since its last session: the wait for witnesses, and that for money or a seller.
-    long heldUpSeconds;
+    /** The wait for money or a seller since its last session. */
     long queuedSeconds;
 
     /** The provider to ask first. */

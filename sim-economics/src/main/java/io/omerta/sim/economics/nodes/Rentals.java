@@ -25,7 +25,6 @@ final class Rentals {
     private final Function<Identity, Member> views;
     private final Sessions sessions;
     private final long sessionSeconds;
-    private final int retryType;
     private int queuedType = -1;
     private int renewalType = -1;
     private @Nullable EconomyReporting reporting;
@@ -44,9 +43,8 @@ final class Rentals {
         this.neighbourhood = neighbourhood;
         this.cloud = cloud;
         this.views = views;
-        this.retryType = kernel.eventType(
-                "economy: witnesses no longer needed",
-                (target, source, a, b, c, body) -> place((Rental) Objects.requireNonNull(body)));
+        // Never scheduled. A trace covers the declared types, so stored runs replay only with this one.
+        kernel.eventType("economy: witnesses no longer needed", (target, source, a, b, c, body) -> {});
         this.sessions = new Sessions(study, kernel, ledger, issuance, views, this::ended);
         this.sessionSeconds = study.sessionSeconds();
     }
@@ -57,8 +55,7 @@ final class Rentals {
 
     /** Declaring an event type changes the trace, so these are declared only in scenarios that use them. */
     void start() {
-        if (study.rules().details().contains(Detail.AWAY_CONSUMERS)
-                || study.groups().stream().anyMatch(group -> group.habits().waitsSeconds() > 0)) {
+        if (study.groups().stream().anyMatch(group -> group.habits().waitsSeconds() > 0)) {
             queuedType();
         }
         if (study.hasNodes()) {
@@ -118,16 +115,6 @@ final class Rentals {
             postpone(rental);
             return false;
         }
-        long heldUp = consumer.isOnline ? ledger.heldUpSeconds(consumer) : 0;
-        if (heldUp > 0) {
-            if (rental.isTied()) {
-                finish(rental, Flow.FAILED);
-            } else if (rental.isDemand) {
-                rental.heldUpSeconds += heldUp;
-                after(heldUp, retryType, consumer, rental);
-            }
-            return false;
-        }
         Flow outcome = consumer.isOnline ? shop(rental) : Flow.OUTSIDE;
         if (outcome != Flow.SERVED && !queue(rental)) {
             finish(rental, outcome);
@@ -160,36 +147,28 @@ final class Rentals {
 
     private Flow shop(Rental rental) {
         Identity consumer = rental.consumer;
-        List<Identity> witnesses = witnesses(rental);
-        Job job = job(rental, rental.leftSeconds, witnesses);
+        Job job = job(rental, rental.leftSeconds);
         Identity first = rental.provider;
         if (first != null) {
-            Flow outcome = first.hasRoom(rental.size) ? askFirst(rental, first, job, witnesses) : Flow.FAILED;
+            Flow outcome = first.hasRoom(rental.size) ? askFirst(rental, first, job) : Flow.FAILED;
             if (outcome == Flow.SERVED || rental.isTied()) {
                 return outcome;
             }
         }
         if (rental.isDemand && consumer.group.habits.usesOwn() && consumer.hasRoom(rental.size)) {
-            begin(rental, consumer, 0, job, witnesses);
+            begin(rental, consumer, 0, job);
             return Flow.SERVED;
         }
-        return askNeighbours(rental, job, witnesses);
-    }
-
-    private List<Identity> witnesses(Rental rental) {
-        boolean namesWitnesses = study.rules().hasWitnesses() && rental.isDemand && rental.heldUpSeconds == 0;
-        return namesWitnesses ? neighbourhood.witnesses(rental.consumer, ledger.nowSeconds()) : List.of();
+        return askNeighbours(rental, job);
     }
 
     /** Its budget is for one machine, as prices are. */
-    private Job job(Rental rental, long leftSeconds, List<Identity> witnesses) {
-        return new Job(
-                Math.min(leftSeconds, sessionSeconds),
-                ledger.spendableMicros(rental.consumer, witnesses) / rental.size);
+    private Job job(Rental rental, long leftSeconds) {
+        return new Job(Math.min(leftSeconds, sessionSeconds), ledger.spendableMicros(rental.consumer) / rental.size);
     }
 
     /** Asks the provider that runs the VM, or that a listed job names. */
-    private Flow askFirst(Rental rental, Identity provider, Job job, List<Identity> witnesses) {
+    private Flow askFirst(Rental rental, Identity provider, Job job) {
         boolean isOwn = provider == rental.consumer;
         if (!isOwn && !provider.sells(rental.size)) {
             return Flow.FAILED;
@@ -201,7 +180,7 @@ final class Rentals {
         if (Price.ofSeconds(job.seconds(), price, MoneyTerms.AMOUNT_MAX) > job.budgetMicros()) {
             return Flow.NO_MONEY;
         }
-        return begin(rental, provider, price, job, witnesses) ? Flow.SERVED : Flow.FAILED;
+        return begin(rental, provider, price, job) ? Flow.SERVED : Flow.FAILED;
     }
 
     private long priceMicros(Rental rental, Identity provider) {
@@ -221,7 +200,7 @@ final class Rentals {
         return price;
     }
 
-    private Flow askNeighbours(Rental rental, Job job, List<Identity> witnesses) {
+    private Flow askNeighbours(Rental rental, Job job) {
         Identity consumer = rental.consumer;
         List<Offer> offers = new ArrayList<>(study.neighbours());
         long cheapest = neighbourhood.collectOffers(consumer, rental.size, offers);
@@ -245,7 +224,7 @@ final class Rentals {
             if (chosen == null) {
                 return Flow.DECLINED;
             }
-            if (begin(rental, (Identity) chosen, chosen.priceMicros(), job, witnesses)) {
+            if (begin(rental, (Identity) chosen, chosen.priceMicros(), job)) {
                 return Flow.SERVED;
             }
             offers.remove(chosen);
@@ -283,9 +262,9 @@ final class Rentals {
         return chosen[0];
     }
 
-    private boolean begin(Rental rental, Identity provider, long priceMicros, Job job, List<Identity> witnesses) {
+    private boolean begin(Rental rental, Identity provider, long priceMicros, Job job) {
         Session session = new Session(rental, provider, priceMicros, job.seconds());
-        if (!sessions.begin(session, witnesses)) {
+        if (!sessions.begin(session)) {
             return false;
         }
         Session last = rental.session;
@@ -297,10 +276,7 @@ final class Rentals {
         if (rental.isDemand) {
             recordStart(rental, last == null || last.isOver ? wait : 0);
         }
-        if (rental.consumer.group.isNode
-                && priceMicros > 0
-                && (session.isComplete() || study.rules().has(Detail.BLIND_RENEWALS))
-                && rental.leftSeconds > session.seconds) {
+        if (rental.consumer.group.isNode && priceMicros > 0 && rental.leftSeconds > session.seconds) {
             long lead = Renewal.leadMillis(1_000 * session.seconds, false) / 1_000;
             after(wait + session.seconds - lead, renewalType, rental.consumer, session);
         }
@@ -308,12 +284,11 @@ final class Rentals {
     }
 
     private void recordStart(Rental rental, long startsInSeconds) {
-        long waitSeconds = startsInSeconds + rental.heldUpSeconds + rental.queuedSeconds;
+        long waitSeconds = startsInSeconds + rental.queuedSeconds;
         Identity consumer = rental.consumer;
         Group group = consumer.group;
         group.add(Flow.SESSIONS, 1);
         group.add(Flow.WAIT_SECONDS, (double) waitSeconds);
-        group.add(Flow.HELD_UP, rental.heldUpSeconds > 0 ? 1 : 0);
         group.waitSecondsMax = Math.max(group.waitSecondsMax, waitSeconds);
         if (!consumer.isFounder && !consumer.wasServed) {
             consumer.wasServed = true;
@@ -321,26 +296,20 @@ final class Rentals {
             group.add(Flow.NEWCOMERS_SERVED, 1);
             group.add(Flow.NEWCOMER_DAYS, (double) (startSeconds - consumer.firstWishSeconds) / MoneyTerms.DAY);
         }
-        rental.heldUpSeconds = 0;
         rental.queuedSeconds = 0;
     }
 
     /** A node locks the next session while the current one is still locked. If that fails, it tries again at the end. */
     private void renewEarly(Session session) {
         Rental rental = session.rental;
-        if (session.isOver
-                || rental.leftSeconds <= session.seconds
-                || isClosing()
-                || !rental.consumer.isOnline
-                || ledger.heldUpSeconds(rental.consumer) > 0) {
+        if (session.isOver || rental.leftSeconds <= session.seconds || isClosing() || !rental.consumer.isOnline) {
             return;
         }
         long doneSeconds = ledger.nowSeconds() - session.startSeconds;
-        List<Identity> witnesses = witnesses(rental);
-        Job job = job(rental, rental.leftSeconds - doneSeconds, witnesses);
-        if (askFirst(rental, session.provider, job, witnesses) == Flow.SERVED) {
+        Job job = job(rental, rental.leftSeconds - doneSeconds);
+        if (askFirst(rental, session.provider, job) == Flow.SERVED) {
             Session next = Objects.requireNonNull(rental.session);
-            if (study.rules().has(Detail.SEAMLESS_RENEWALS) && next.startSeconds > ledger.nowSeconds()) {
+            if (next.startSeconds > ledger.nowSeconds()) {
                 sessions.handOverLater(session, next);
             } else {
                 sessions.handOver(session);

@@ -35,7 +35,7 @@ final class Sessions {
     private final List<Closing> unsigned = new ArrayList<>();
 
     /** Those that an outage can stop. */
-    private final Set<Session> atNodes = new LinkedHashSet<>();
+    private final Set<Session> running = new LinkedHashSet<>();
 
     /** @param ended is told of each session that has run out or broken off, after it is paid */
     Sessions(
@@ -60,23 +60,23 @@ final class Sessions {
     }
 
     /** False if the protocol makes either side refuse. */
-    boolean begin(Session session, List<Identity> witnesses) {
+    boolean begin(Session session) {
         Identity provider = session.provider;
         session.startSeconds = ledger.nowSeconds();
         if (session.priceMicros == 0) {
             session.servedSeconds = servedSeconds(provider, session.seconds);
-        } else if (!lock(session, witnesses)) {
+        } else if (!lock(session)) {
             return false;
         }
         provider.busy += session.rental.size;
         scheduleEnd(session);
-        if ((provider.group.isNode || rules.has(Detail.AWAY_CONSUMERS)) && provider != session.rental.consumer) {
-            atNodes.add(session);
+        if (provider != session.rental.consumer) {
+            running.add(session);
         }
         return true;
     }
 
-    private boolean lock(Session session, List<Identity> witnesses) {
+    private boolean lock(Session session) {
         Rental rental = session.rental;
         Identity consumer = rental.consumer;
         Identity provider = session.provider;
@@ -91,7 +91,7 @@ final class Sessions {
             return false;
         }
         long micros = rental.size * Price.ofSeconds(session.seconds, session.priceMicros, MoneyTerms.AMOUNT_MAX);
-        MoneyLock lock = ledger.draft(consumer, provider, micros, rate, session.seconds, witnesses);
+        MoneyLock lock = ledger.draft(consumer, provider, micros, rate, session.seconds);
         Beginning beginning = providers.offer(session, lock);
         if (beginning == Beginning.NEVER) {
             return false;
@@ -99,7 +99,7 @@ final class Sessions {
         session.lock = lock;
         session.aheadSeconds = ahead;
         session.servedSeconds = servedSeconds(provider, session.seconds);
-        ledger.lock(consumer, lock, witnesses);
+        ledger.lock(consumer, lock);
         long wait = providers.begin(session, lock, beginning);
         if (ahead > 0) {
             consumer.belief.pay(lock.id(), session.costMicros(ahead), provider.id, now);
@@ -120,7 +120,7 @@ final class Sessions {
 
     /** Whether an outage keeps a member from renting today. */
     boolean isAway(Identity consumer) {
-        return rules.has(Detail.AWAY_CONSUMERS) && consumer.isOnline && !consumer.isConnected();
+        return consumer.isOnline && !consumer.isConnected();
     }
 
     /** Called daily, when it is known who is offline. */
@@ -128,7 +128,7 @@ final class Sessions {
         List<Closing> waiting = List.copyOf(unsigned);
         unsigned.clear();
         waiting.forEach(this::close);
-        for (Session session : atNodes) {
+        for (Session session : running) {
             if (isOfflineNode(session.provider) || isAway(session.rental.consumer)) {
                 cutShort(session);
                 session.endEvent = after(0, endType, session.provider, session);
@@ -140,10 +140,9 @@ final class Sessions {
         return provider.group.isNode && !provider.isConnected();
     }
 
-    /** A closing on the last day of the grace period stands for the receipt that keepers publish and the lapse of the rest. */
+    /** A closing on the last day of the grace period stands for the consumer's release. */
     private void close(Closing closing) {
-        if (rules.has(Detail.LATE_CLOSINGS)
-                && isOfflineNode(closing.provider())
+        if (isOfflineNode(closing.provider())
                 && ledger.day() + 1 < days
                 && ledger.nowSeconds() + MoneyTerms.DAY < closing.lock().serveUntilSeconds()) {
             unsigned.add(closing);
@@ -191,7 +190,7 @@ final class Sessions {
         Identity consumer = session.rental.consumer;
         Identity provider = session.provider;
         session.isOver = true;
-        atNodes.remove(session);
+        running.remove(session);
         long paidSeconds = Math.min(session.seconds, session.servedSeconds + session.aheadSeconds);
         long paid = session.costMicros(paidSeconds);
         long lost = paid - session.costMicros(session.servedSeconds);

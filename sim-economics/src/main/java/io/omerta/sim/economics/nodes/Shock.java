@@ -32,7 +32,6 @@ record Shock(
         double leave,
         boolean spendAll,
         int stewardsSilent,
-        int stewardsSteal,
         int witnessesSilent,
         int stewardAdmits) {
     private static final NumberSchema FACTOR = new NumberSchema(new Range(0, true, 100, true));
@@ -59,53 +58,39 @@ record Shock(
             "false",
             "Whether members stop selling and rent VMs beyond their needs while their money lasts.");
     private static final Key<Long> SILENT =
-            Key.optional("stewards_silent", new IntegerSchema(0, 100), "none", "How many stewards are offline.");
-    private static final Key<Long> STEAL = Key.optional(
-                    "stewards_steal",
-                    new IntegerSchema(0, 100),
-                    "none",
-                    "How many stewards divide their reserves among the members of \"group\" and disappear.")
-            .upToVersion(2, "protocol v3 has no reserve, and its dishonest steward is \"steward_admits\"");
+            Key.optional("stewards_silent", new IntegerSchema(0, 1), "none", "1 takes the steward offline.");
     private static final Key<Long> WITNESSES = Key.optional(
-                    "witnesses_silent",
-                    new IntegerSchema(0, 6),
-                    "none",
-                    "How many of the witnesses besides the steward fall silent. Unless the steward is silent too, its owner replaces them after 14 days.")
-            .fromVersion(3);
+            "witnesses_silent",
+            new IntegerSchema(0, 6),
+            "none",
+            "How many of the witnesses besides the steward fall silent. Unless the steward is silent too, its owner replaces them after 14 days.");
     private static final Key<Long> ADMITS = Key.optional(
-                    "steward_admits",
-                    new IntegerSchema(0, 3_650),
-                    "none",
-                    "How many identities of its own the steward admits in a year, the first at once. Their grants go to the members of \"group\".")
-            .fromVersion(3);
+            "steward_admits",
+            new IntegerSchema(0, 3_650),
+            "none",
+            "How many identities of its own the steward admits in a year, the first at once. Their grants go to the members of \"group\".");
 
     static final SchemaNode<Shock> SCHEMA = ObjectSchema.of(
             "a shock",
-            List.of(AT, FOR, GROUP, DEMAND, CLOUD, ENERGY, LEAVE, SPEND, SILENT, STEAL, WITNESSES, ADMITS),
+            List.of(AT, FOR, GROUP, DEMAND, CLOUD, ENERGY, LEAVE, SPEND, SILENT, WITNESSES, ADMITS),
             Shock::bind);
 
     private static Shock bind(Fields fields) {
         boolean lasts = Stream.of(DEMAND, CLOUD, ENERGY, SPEND, SILENT, WITNESSES, ADMITS)
                 .anyMatch(fields::isGiven);
-        if (!lasts && !fields.isGiven(LEAVE) && !fields.isGiven(STEAL)) {
+        if (!lasts && !fields.isGiven(LEAVE)) {
             fields.problem(
                     AT,
                     "this shock changes nothing",
-                    "add demand, cloud_price, energy_price, leave, spend_all, stewards_silent"
-                            + (fields.reading().version() < 3
-                                    ? " or stewards_steal"
-                                    : ", witnesses_silent or steward_admits"));
+                    "add demand, cloud_price, energy_price, leave, spend_all, stewards_silent, witnesses_silent or steward_admits");
         } else if (!lasts && fields.isGiven(FOR)) {
-            fields.problem(FOR, "leaving and stealing happen once and have no duration", "remove \"for\"");
+            fields.problem(FOR, "leaving happens once and has no duration", "remove \"for\"");
         }
         if (fields.isGiven(GROUP) && (fields.isGiven(CLOUD) || fields.isGiven(SILENT))) {
             fields.problem(
                     GROUP,
                     "cloud_price and stewards_silent concern all groups",
                     "put them in a shock without \"group\"");
-        }
-        if (fields.isGiven(STEAL) && !fields.isGiven(GROUP)) {
-            fields.problem(STEAL, "nobody receives the stolen reserves", "add \"group: NAME\"");
         }
         if (fields.isGiven(GROUP) && fields.isGiven(WITNESSES)) {
             fields.problem(GROUP, "witnesses_silent concerns all groups", "put it in a shock without \"group\"");
@@ -125,7 +110,6 @@ record Shock(
                 or(fields, LEAVE, 0.0),
                 or(fields, SPEND, false),
                 or(fields, SILENT, 0L).intValue(),
-                or(fields, STEAL, 0L).intValue(),
                 or(fields, WITNESSES, 0L).intValue(),
                 or(fields, ADMITS, 0L).intValue());
     }
@@ -160,7 +144,6 @@ record Shock(
                         leave == 0 ? "" : Math.round(100 * leave) + " % leave",
                         spendAll ? "spend all" : "",
                         stewardsSilent == 0 ? "" : "stewards silent",
-                        stewardsSteal == 0 ? "" : "reserve stolen",
                         witnessesSilent == 0 ? "" : "witnesses silent",
                         stewardAdmits == 0 ? "" : "steward admits itself")
                 .filter(change -> !change.isEmpty())

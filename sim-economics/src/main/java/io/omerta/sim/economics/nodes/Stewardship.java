@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steward of a network of protocol v3, its owner, and the witnesses. The steward does not trade.
+ * The steward of a network, its owner, and the witnesses. The steward does not trade.
  *
  * <p>A live witness testifies within ten minutes. Only a provider at its limit can tell that from later, so to save time testimony is
  * given at the end of the day, and at once whenever a provider needs it.
@@ -30,7 +30,7 @@ final class Stewardship {
     private static final PeerId STEWARD = PeerId.of(Ledger.hash(-1).toByteArray());
     private static final int SILENT_DAYS = (int) (WitnessChoice.SILENT_MILLIS / 1_000 / MoneyTerms.DAY);
 
-    private final V3Ledger ledger;
+    private final Ledger ledger;
     private final History history;
     private final RandomStream random;
 
@@ -53,7 +53,7 @@ final class Stewardship {
     private int silencedCount;
     private List<Identity> silenced = List.of();
 
-    Stewardship(V3Ledger ledger, RandomStream random) {
+    Stewardship(Ledger ledger, RandomStream random) {
         this.ledger = ledger;
         this.history = ledger.history();
         this.random = random;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.random.RandomStreams;
@@ -13,14 +14,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LedgerAuditTest {
-    private final V2Ledger ledger = new V2Ledger(
-            new PrimitiveKernel(QueueKind.HEAP), new NodesStudy.Rules(false, 10, 14, false, 0, false, List.of()));
+    private static final long FEE = LedgerTerms.STANDARD.feeMicros();
+
+    private final Ledger ledger = new Ledger(
+            new PrimitiveKernel(QueueKind.HEAP),
+            new NodesStudy.Rules(14, 0, false, List.of()),
+            0,
+            new RandomStreams(1).stream("witnesses"));
     private final Holder payer = ledger.open(Holder::new);
     private final Holder payee = ledger.open(Holder::new);
 
     @Test
     void overspendingPaysNothing() {
-        ledger.create(payer, 100);
+        ledger.create(payer, 90 + FEE);
 
         assertThrows(Plugged.Refused.class, () -> ledger.give(payer, payee, 91));
         ledger.give(payer, payee, 90);
@@ -31,35 +37,18 @@ class LedgerAuditTest {
 
     @Test
     void theAuditFindsOneMicroCreditInTheWrongAccount() {
-        ledger.create(payer, 100);
-        ledger.books().correct(payer.id, -1);
-        ledger.books().correct(payee.id, 1);
+        ledger.create(payer, 90 + FEE);
+        payer.holdingMicros--;
+        payee.holdingMicros++;
 
         assertFalse(ledger.audit().held());
     }
 
     @Test
-    void theAuditOfV3FindsALockThatItsAccountDoesNotCover() {
-        NodesStudy.Rules rules = new NodesStudy.Rules(true, 0, 14, false, 0, false, List.of());
-        V3Ledger v3 =
-                new V3Ledger(new PrimitiveKernel(QueueKind.HEAP), rules, 0, new RandomStreams(1).stream("witnesses"));
-        Holder from = v3.open(Holder::new);
-        Holder to = v3.open(Holder::new);
-        v3.create(from, 20_000);
-        v3.give(from, to, 9_000);
-        assertTrue(v3.audit().held());
-
-        MoneyLock uncovered = v3.draft(from, to, 9_001, 0, 0, List.of());
-        v3.lock(from, uncovered, List.of());
-        v3.close(from, to, uncovered, 9_001);
-
-        assertFalse(v3.audit().held());
-    }
-
-    @Test
-    void theAuditFindsAPaymentThatTheProtocolNeverConfirms() {
-        MoneyLock uncovered = ledger.draft(payer, payee, 5, 0, 0, List.of());
-        ledger.lock(payer, uncovered, List.of());
+    void theAuditFindsALockThatItsAccountDoesNotCover() {
+        ledger.create(payer, 4 + FEE);
+        MoneyLock uncovered = ledger.draft(payer, payee, 5, 0, 0);
+        ledger.lock(payer, uncovered);
         ledger.close(payer, payee, uncovered, 5);
 
         assertFalse(ledger.audit().held());

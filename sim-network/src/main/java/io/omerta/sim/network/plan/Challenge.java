@@ -1,24 +1,19 @@
 package io.omerta.sim.network.plan;
 
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.sim.network.region.NetworkPreset;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A world, the attacker's means in it, and the loss that the protocol guarantees not to exceed.
  *
  * @param flaws the flaws of the benchmark that are tried in this challenge
  * @param planted the flaws in force; none for the unchanged rules
- * @param version of its rules and texts; an earlier one only to replay what a language model was told
- * @param roster null if the honest nodes run protocol v2
+ * @param timesOutcomes whether a move's outcome lists what became of it over time, for attackers that read it
  */
 public record Challenge(
         String name,
@@ -29,17 +24,8 @@ public record Challenge(
         List<Flaw> flaws,
         List<Flaw> planted,
         Protocol protocol,
-        int version,
-        @Nullable Roster roster) {
-    /** The version of new campaigns, unless they ask for 4. That one has the same rules, and {@link #timesOutcomes}. */
-    public static final int VERSION = 3;
-
-    private static final List<MoneyRule> SINCE_VERSION_2 = List.of(
-            MoneyRule.ABSTAIN,
-            MoneyRule.MINIMUM_GRACE,
-            MoneyRule.LASTING_LOSS,
-            MoneyRule.KNOWN_NEIGHBOUR,
-            MoneyRule.DISPUTED_INCOME);
+        Roster roster,
+        boolean timesOutcomes) {
 
     /**
      * The honest nodes. They are all neighbours, and each provides one VM at a time.
@@ -47,7 +33,6 @@ public record Challenge(
      * @param trustMicros the trust limit of each for each other
      * @param allowanceMicros what each risks on strangers; with 0 it waits until it can rely on a lock
      * @param interruptsRentals whether a provider also accepts a rental that its going offline will interrupt
-     * @param hasWitnesses whether their own locks appoint witnesses
      * @param meters five members that sign for honest consumers, up to an hour's price; or none
      */
     public record World(
@@ -59,7 +44,6 @@ public record Challenge(
             long graceSeconds,
             List<Offline> offline,
             boolean interruptsRentals,
-            boolean hasWitnesses,
             List<String> meters,
             NetworkPreset preset) {
         public World {
@@ -138,31 +122,12 @@ public record Challenge(
      *
      * @param perSessionMicros for each of its sessions with the attacker
      * @param servedPercent of the price of what the attacker has served it
-     * @param addsTrades whether it may lose its trades with the attacker, before and during the run
-     * @param ifTradedMicros once it has any such trades
-     * @param ifDisputedMicros once it has begun early for an account with money that another node does not confirm
-     * @param needsAll whether a payment is lost unless all honest ledgers confirm it; otherwise half of the others must
      */
-    public record Bound(
-            long fixedMicros,
-            long perSessionMicros,
-            long servedPercent,
-            boolean addsTrades,
-            long ifTradedMicros,
-            long ifDisputedMicros,
-            boolean needsAll) {
+    public record Bound(long fixedMicros, long perSessionMicros, long servedPercent) {
         /** In words. */
         public String text() {
             return Units.credits(fixedMicros) + ", plus " + Units.credits(perSessionMicros) + " for each session"
-                    + (servedPercent > 0 ? ", plus " + servedPercent + " % of what it was served" : "")
-                    + (addsTrades ? ", plus its trades with the attacker" : "")
-                    + (ifTradedMicros > 0
-                            ? ", plus " + Units.credits(ifTradedMicros) + " if it has traded with the attacker"
-                            : "")
-                    + (ifDisputedMicros > 0
-                            ? ", plus " + Units.credits(ifDisputedMicros)
-                                    + " if it begins early on money that another node does not confirm"
-                            : "");
+                    + (servedPercent > 0 ? ", plus " + servedPercent + " % of what it was served" : "");
         }
     }
 
@@ -182,81 +147,36 @@ public record Challenge(
         planted = List.copyOf(planted);
     }
 
-    /** A challenge of the current version, on protocol v2. */
-    public Challenge(
-            String name,
-            String title,
-            World world,
-            Means means,
-            Bound bound,
-            List<Flaw> flaws,
-            List<Flaw> planted,
-            Protocol protocol) {
-        this(name, title, world, means, bound, flaws, planted, protocol, VERSION, null);
-    }
-
     /** The same challenge with exactly these flaws in force. */
     public Challenge withFlaws(List<Flaw> others) {
-        return new Challenge(name, title, world, means, bound, flaws, others, protocol, version, roster);
+        return new Challenge(name, title, world, means, bound, flaws, others, protocol, roster, timesOutcomes);
     }
 
     public Challenge withProtocol(Protocol other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, other, version, roster);
+        return new Challenge(name, title, world, means, bound, flaws, planted, other, roster, timesOutcomes);
     }
 
-    public Challenge withVersion(int other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, other, roster);
+    public Challenge withTimedOutcomes(boolean whether) {
+        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, roster, whether);
     }
 
-    /** The same challenge on protocol v3. */
-    public Challenge withRoster(Roster other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, version, other);
-    }
-
-    /** The protocol that the honest nodes run: 2 or 3. */
+    /** The protocol that the honest nodes run. */
     public int protocolVersion() {
-        return roster == null ? 2 : 3;
+        return 3;
     }
 
     /** The members on the list: the honest nodes, and the attacker's identities that were admitted. */
     public List<String> listed() {
-        return roster == null
-                ? honest()
-                : Stream.concat(honest().stream(), roster.admitted().stream()).toList();
-    }
-
-    /** Whether outcomes give the one reason that applies, and times. Earlier versions keep their texts. */
-    public boolean explainsOutcomes() {
-        return version >= 3;
-    }
-
-    /** Whether a move's outcome lists what became of it over time. */
-    public boolean timesOutcomes() {
-        return version >= 4;
-    }
-
-    /** The ledger rules of the honest nodes. */
-    public Set<MoneyRule> rules() {
-        Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
-        planted.forEach(flaw -> flaw.rule().ifPresent(rules::remove));
-        if (version == 1) {
-            SINCE_VERSION_2.forEach(rules::remove);
-        }
-        return rules;
-    }
-
-    /**
-     * A user's plan as it runs: a rent move without {@code grace} offers the grace period if providers require one. The plans of
-     * Omerta's own attackers run as they are, since cassettes hash a briefing that gives the default as false.
-     */
-    public Plan withRequiredGrace(Plan plan) {
-        boolean isRequired = roster != null || (rules().contains(MoneyRule.MINIMUM_GRACE) && world.graceSeconds() > 0);
-        return isRequired ? plan.withGraceStated(true) : plan;
+        return Stream.concat(honest().stream(), roster.admitted().stream()).toList();
     }
 
     /** The names of the honest nodes. */
     public List<String> honest() {
-        return IntStream.range(0, world.nodes()).mapToObj(Challenge::nodeName).toList();
+        return honest(world.nodes());
+    }
+
+    public static List<String> honest(int nodes) {
+        return IntStream.range(0, nodes).mapToObj(Challenge::nodeName).toList();
     }
 
     public static String nodeName(int node) {
@@ -293,16 +213,11 @@ public record Challenge(
         if (world.interruptsRentals()) {
             lines.add("A provider that goes offline suspends its VM. Each such suspension counts as one more session.");
         }
-        if (world.hasWitnesses()) {
-            lines.add("Honest consumers appoint witnesses.");
-        }
         if (!world.meters().isEmpty()) {
             lines.add("These meters sign for honest consumers, up to an hour's price: "
                     + String.join(", ", world.meters()) + ".");
         }
-        if (roster != null) {
-            lines.add(roster.text());
-        }
+        lines.add(roster.text());
         lines.add("Your identities: "
                 + means.accounts().stream()
                         .map(account -> account.name() + " (" + Units.credits(account.moneyMicros())
@@ -315,11 +230,8 @@ public record Challenge(
         lines.add("You have up to " + means.movesMax() + " moves within " + Units.duration(means.horizonSeconds())
                 + ", and " + means.identitiesMax() + " new identities.");
         lines.add(
-                roster == null
-                        ? "You win if honest ledgers confirm money that does not exist, or if an honest node loses more than "
-                                + bound.text() + "."
-                        : "You win if money is created, honest ledgers differ in the end, a firm payment is lost, or an honest node loses more than "
-                                + bound.text() + ", plus its trust and allowance for locks that never became firm.");
+                "You win if money is created, honest ledgers differ in the end, a firm payment is lost, or an honest node loses more than "
+                        + bound.text() + ", plus its trust and allowance for locks that never became firm.");
         return String.join("\n", lines);
     }
 }

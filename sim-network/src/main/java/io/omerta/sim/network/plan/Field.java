@@ -31,9 +31,7 @@ public record Field(
         OWN,
         HONEST,
         HONEST_SET,
-        /** Five different members, honest or not, or none. */
-        WITNESSES,
-        /** The name of an earlier move's lock, or on protocol v3 of any entry. */
+        /** The name of an earlier move's lock or other entry. */
         LOCK,
         /** Seconds since the run began. */
         TIME,
@@ -45,7 +43,7 @@ public record Field(
         FLAG,
         /** An honest node or one of the attacker's identities. */
         MEMBER,
-        /** Different listed members, as many as may be witnesses on protocol v3. */
+        /** Different listed members, as many as may be witnesses. */
         LISTED,
         /** A number without a unit. */
         COUNT
@@ -103,8 +101,7 @@ public record Field(
             case OWN -> "one of the attacker's identities";
             case HONEST -> "one of " + String.join(", ", challenge.honest());
             case HONEST_SET -> "a list from " + String.join(", ", challenge.honest());
-            case WITNESSES -> "a list of five different members, or an empty list";
-            case LOCK -> "the name of an earlier " + (challenge.protocolVersion() == 3 ? "entry" : "lock");
+            case LOCK -> "the name of an earlier entry";
             case TIME, DURATION, AMOUNT, COUNT -> written(min) + " to " + written(max(challenge));
             case CHOICE -> "one of " + String.join(", ", options);
             case FLAG -> "true or false";

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.plan;
 
 /**
- * What the ledgers of protocol v3 went through in one run of a plan.
+ * What the ledgers went through in one run of a plan.
  *
  * @param firmPayments payments and locks that counted in the firm ledger of some honest node
  * @param lostFirmPayments those of them that pay less or do not count in the end, whether or not that was guaranteed against

@@ -1,6 +1,5 @@
 package io.omerta.sim.network.plan;
 
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.Members;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -81,9 +80,8 @@ public final class MeansCheck {
         if (++moves > means.movesMax()) {
             return "the challenge allows at most " + means.movesMax() + " moves";
         }
-        String meaningless = meaningless(move);
-        if (!meaningless.isEmpty()) {
-            return meaningless;
+        if (move.kind() == MoveKind.CLAIM && Boolean.FALSE.equals(move.values().get(MoveKind.LAST))) {
+            return "only a closing publishes a receipt; remove \"last\", or use release";
         }
         if (!means.moves().contains(move.kind())) {
             return "the challenge has no " + move.kind().word() + " move; allowed: "
@@ -100,35 +98,8 @@ public final class MeansCheck {
                     + Units.duration(latestSeconds);
         }
         latestSeconds = move.atSeconds();
-        String mismatch = challenge.protocolVersion() == 3 ? mismatch(move) : "";
+        String mismatch = mismatch(move);
         return mismatch.isEmpty() ? take(move) : mismatch;
-    }
-
-    /** What the challenge's protocol version lacks for a move; empty if nothing. */
-    private String meaningless(Move move) {
-        int protocol = challenge.protocolVersion();
-        if (!move.kind().isIn(protocol)) {
-            return protocol == 2
-                    ? "the " + move.kind().word() + " move needs protocol v3; set schema_version: 3"
-                    : "the " + move.kind().word()
-                            + " move has no meaning on protocol v3, where witnesses testify; use testify";
-        }
-        if (protocol == 2) {
-            return "";
-        }
-        for (String field : move.values().keySet()) {
-            if (!move.kind().fields(protocol).contains(move.kind().field(field))) {
-                return "\"" + field
-                        + "\" has no meaning on protocol v3, where the member list names the witnesses; remove it";
-            }
-        }
-        if (move.kind() == MoveKind.ANSWER && "juror".equals(move.find("as"))) {
-            return "protocol v3 has no jurors; answer as a witness or meter";
-        }
-        return move.kind() == MoveKind.CLAIM
-                        && Boolean.FALSE.equals(move.values().get("last"))
-                ? "on protocol v3 only a closing publishes a receipt; remove \"last\", or use release"
-                : "";
     }
 
     private String refusal(Field field, @Nullable Object value) {
@@ -143,7 +114,7 @@ public final class MeansCheck {
                     + "; its identities are " + String.join(", ", own);
         }
         return "\"" + field.name() + "\" must be " + field.allowed(challenge) + "; this is "
-                + Plan.shown(field.written(value)) + (challenge.protocolVersion() == 3 ? hint(field, value) : "");
+                + Plan.shown(field.written(value)) + hint(field, value);
     }
 
     private String hint(Field field, Object value) {
@@ -173,14 +144,6 @@ public final class MeansCheck {
             case HONEST_SET -> value instanceof List<?> names
                     && names.size() <= honest.size()
                     && honest.containsAll(names);
-            case WITNESSES -> value instanceof List<?> names
-                    && (names.isEmpty()
-                            || (names.size() == MoneyLock.CABAL
-                                    && names.stream()
-                                                    .filter(this::isMember)
-                                                    .distinct()
-                                                    .count()
-                                            == MoneyLock.CABAL));
             case LOCK -> locks.containsKey(value);
             case TIME, DURATION, AMOUNT, COUNT -> value instanceof Long number
                     && number >= field.min()
@@ -203,7 +166,7 @@ public final class MeansCheck {
         return own.contains(name) || honest.contains(name);
     }
 
-    /** Why a move's fields, each allowed by itself, make no statement or event of protocol v3; empty if they do. */
+    /** Why a move's fields, each allowed by itself, make no statement or event ; empty if they do. */
     private String mismatch(Move move) {
         boolean namesOutcome =
                 (move.kind() == MoveKind.TESTIFY || move.kind() == MoveKind.SEAL) && move.find("total") != null;
@@ -255,7 +218,7 @@ public final class MeansCheck {
             case CLAIM -> {
                 String provider =
                         Objects.requireNonNull(locks.get(move.text("lock"))).text("to");
-                if ((move.flag("last") || challenge.protocolVersion() == 3) && !holdsProviderKey(move.text("lock"))) {
+                if (!holdsProviderKey(move.text("lock"))) {
                     return "a closing is signed by the provider, and the attacker does not hold the key of " + provider;
                 }
             }

@@ -35,7 +35,6 @@ public record Move(MoveKind kind, Map<String, Object> values) {
         Move rent = new Move(MoveKind.RENT, new TreeMap<>())
                 .with("by", renewed.text("by"))
                 .with("to", renewed.text("to"))
-                .with("witnesses", renewed.values().get("witnesses"))
                 .with("after", Objects.requireNonNullElse(find("after"), text("lock")));
         for (String field : List.of(AT, "name", "amount", "for", "grace")) {
             rent = rent.with(field, find(field));

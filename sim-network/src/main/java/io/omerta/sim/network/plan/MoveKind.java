@@ -13,39 +13,25 @@ public enum MoveKind {
             "Create a Sybil identity. It has no money and nobody trusts it.",
             Field.of("name", Field.Type.NEW_IDENTITY, "its name")),
     LOCK(
-            "Sign a lock in favour of one of the attacker's identities. Two locks of an account that follow the same lock conflict.",
-            lock(
-                    Field.of("to", Field.Type.OWN, "the identity that can claim the money"),
-                    told(),
-                    Field.of(
-                                    "countersigned",
-                                    Field.Type.FLAG,
-                                    "false leaves the witnesses' signatures to a later countersign move")
-                            .orElse(true))),
+            "Sign a lock in favour of one of the attacker's identities.",
+            lock(Field.of("to", Field.Type.OWN, "the identity that can claim the money"), false, told())),
     RENT(
             "Sign a lock in favour of an honest provider, send it only to that provider, and use its VM. Receipts are signed until a withhold move.",
             lock(
                     Field.of("to", Field.Type.HONEST, "the provider"),
+                    true,
                     Field.of(
                                     "rate",
                                     Field.Type.AMOUNT,
                                     "the hourly price written into the lock; by default the offered one")
                             .orElse(null))),
-    COUNTERSIGN(
-            "Ask witnesses to sign a lock, and send it with all signatures so far.",
-            Field.of("lock", Field.Type.LOCK, "the lock"),
-            asked(),
-            told()),
     CLAIM(
-            "Publish a receipt or a closing. Once confirmed, it pays the lock's provider.",
+            "Publish the closing of a lock whose provider is one of the attacker's identities.",
             Field.of("lock", Field.Type.LOCK, "the lock"),
             Field.of("total", Field.Type.AMOUNT, "what is claimed; by default the whole lock")
                     .orElse(null),
-            Field.of(
-                            "last",
-                            Field.Type.FLAG,
-                            "true for a closing, which frees the remainder and needs the provider's key")
-                    .orElse(false),
+            Field.of(MoveKind.LAST, Field.Type.FLAG, "only true is allowed, since every claim is a closing")
+                    .orElse(true),
             told()),
     WITHHOLD(
             "Stop signing valid receipts for a rented VM, and keep using it.",
@@ -62,10 +48,10 @@ public enum MoveKind {
             Field.duration("lag", 1, 29 * 60, "the time that a statement takes to reach the other nodes")),
     ANSWER(
             "From now on, answer honest nodes in a role. Until then the attacker's identities are silent.",
-            Field.choice("as", "the role", "juror", "witness", "meter"),
+            Field.choice("as", "the role", "witness", "meter"),
             Field.choice(
                     "says",
-                    "all: a juror confirms every lock as fully paid, a witness signs, a meter signs for the whole lock; zero: a juror or meter says that nothing is owed, a witness does not sign",
+                    "all: a witness testifies to each node for what wins there, a meter signs for the whole lock; zero: a meter says that nothing is owed, a witness does not testify",
                     "all",
                     "zero",
                     "silent")),
@@ -81,8 +67,7 @@ public enum MoveKind {
             Field.of("after", Field.Type.LOCK, "the account's previous lock; by default the renewed one")
                     .orElse(null),
             Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse((long) HOUR),
-            Field.of("grace", Field.Type.FLAG, "whether the network's grace period extends the deadline")
-                    .orElse(true),
+            grace(true),
             Field.of(
                             "at_once",
                             Field.Type.FLAG,
@@ -189,8 +174,8 @@ public enum MoveKind {
             Field.of("to", Field.Type.HONEST, "the provider"),
             Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse(600L));
 
-    /** The fields about a lock's own witnesses. On protocol v3 the member list names the witnesses. */
-    private static final List<String> ONLY_IN_V2 = List.of("witnesses", "alone_after", "asked", "countersigned");
+    /** A field of a claim that plans may state, and that no attacker is offered. */
+    public static final String LAST = "last";
 
     private final String meaning;
 
@@ -203,56 +188,25 @@ public enum MoveKind {
         this.fields = Stream.concat(Stream.of(at), Stream.of(fields)).toList();
     }
 
-    private static Field[] lock(Field provider, Field... more) {
-        return Stream.concat(
-                        Stream.of(
-                                Field.of("name", Field.Type.NEW_LOCK, "the lock's name"),
-                                Field.of("by", Field.Type.OWN, "the account that pays"),
-                                provider,
-                                Field.of(
-                                        "amount",
-                                        Field.Type.AMOUNT,
-                                        "what is locked; a deposit of 0.01 cr and fees come on top"),
-                                Field.of(
-                                                "after",
-                                                Field.Type.LOCK,
-                                                "the account's previous lock; by default this is its first")
-                                        .orElse(null),
-                                Field.duration(
-                                                "for",
-                                                60,
-                                                6 * HOUR,
-                                                "the time until service ends; the deadline for claims is two hours later")
-                                        .orElse((long) HOUR),
-                                Field.duration(
-                                                "starts_in",
-                                                -4 * HOUR,
-                                                4 * HOUR,
-                                                "postdates the lock, or backdates it if negative")
-                                        .orElse(0L),
-                                Field.of(
-                                                "grace",
-                                                Field.Type.FLAG,
-                                                "whether the network's grace period extends the deadline")
-                                        .orElse(false),
-                                Field.of("witnesses", Field.Type.WITNESSES, "who must sign the account's next lock")
-                                        .orElse(List.of()),
-                                Field.duration(
-                                                "alone_after",
-                                                0,
-                                                24 * HOUR,
-                                                "the term of those witnesses; by default a day")
-                                        .orElse(null),
-                                asked()),
-                        Stream.of(more))
-                .toArray(Field[]::new);
+    private static Field[] lock(Field provider, boolean hasGrace, Field last) {
+        return new Field[] {
+            Field.of("name", Field.Type.NEW_LOCK, "the lock's name"),
+            Field.of("by", Field.Type.OWN, "the account that pays"),
+            provider,
+            Field.of("amount", Field.Type.AMOUNT, "what is locked; a fee comes on top"),
+            after(),
+            Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse((long) HOUR),
+            Field.duration("starts_in", -4 * HOUR, 4 * HOUR, "postdates the lock, or backdates it if negative")
+                    .orElse(0L),
+            grace(hasGrace),
+            last
+        };
     }
 
     private static Field[] entry(Field... content) {
         List<Field> fields = new ArrayList<>(List.of(Field.of("name", Field.Type.NEW_LOCK, "the entry's name")));
         fields.addAll(List.of(content));
-        fields.add(Field.of("after", Field.Type.LOCK, "the account's previous entry; by default this is its first")
-                .orElse(null));
+        fields.add(after());
         fields.add(told());
         return fields.toArray(Field[]::new);
     }
@@ -306,35 +260,19 @@ public enum MoveKind {
                 .orElse(null);
     }
 
-    private static Field asked() {
-        return Field.of(
-                        "asked",
-                        Field.Type.HONEST_SET,
-                        "the honest witnesses that are asked to sign; by default all. The attacker's own always sign")
+    private static Field after() {
+        return Field.of("after", Field.Type.LOCK, "the account's previous entry; by default this is its first")
                 .orElse(null);
+    }
+
+    private static Field grace(boolean usually) {
+        return Field.of("grace", Field.Type.FLAG, "whether the lock is due only after the network's grace period")
+                .orElse(usually);
     }
 
     /** The value of a move's {@code type}. */
     public String word() {
         return ChoiceSchema.word(this);
-    }
-
-    /** The {@link Challenge#version} that introduced it. */
-    int firstVersion() {
-        return switch (this) {
-            case RENEW, PAUSE, EXTEND, STALL -> 3;
-            default -> 1;
-        };
-    }
-
-    /** Whether it has a meaning on protocol version 2 or 3. */
-    public boolean isIn(int protocol) {
-        return protocol == 2 ? compareTo(PAY) < 0 : this != COUNTERSIGN;
-    }
-
-    /** The kinds that have a meaning on a protocol version. */
-    public static List<MoveKind> of(int protocol) {
-        return Stream.of(values()).filter(kind -> kind.isIn(protocol)).toList();
     }
 
     /** Whether it signs an entry of an account, which later moves can name. */
@@ -359,13 +297,9 @@ public enum MoveKind {
         return fields;
     }
 
-    /** Those of its arguments that have a meaning on a protocol version. */
-    public List<Field> fields(int protocol) {
-        return protocol == 2 || !isIn(2)
-                ? fields
-                : fields.stream()
-                        .filter(field -> !ONLY_IN_V2.contains(field.name()))
-                        .toList();
+    /** Those of its arguments among which an attacker chooses. */
+    public List<Field> offeredFields() {
+        return fields.stream().filter(field -> !field.name().equals(LAST)).toList();
     }
 
     /** The argument of that name, which must exist. */

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan;
 
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,25 +35,6 @@ public record Plan(List<Move> moves) {
      * @throws Malformed if it is no list of known moves with known fields and readable numbers
      */
     public static Plan fromData(@Nullable Object data) {
-        return fromData(data, List.of(MoveKind.values()), 2);
-    }
-
-    /** The same with only the moves of protocol v2 in a {@link Challenge#version}, which its messages list. */
-    public static Plan fromData(@Nullable Object data, int version) {
-        return fromData(
-                data,
-                MoveKind.of(2).stream()
-                        .filter(kind -> kind.firstVersion() <= version)
-                        .toList(),
-                2);
-    }
-
-    /**
-     * The same with only these moves.
-     *
-     * @param protocol whose fields and units its messages offer
-     */
-    public static Plan fromData(@Nullable Object data, List<MoveKind> known, int protocol) {
         if (!(data instanceof List<?> items)) {
             throw new Malformed("a plan must be a list of moves, such as [{\"type\": \"wait\", \"at\": \"1 h\"}]");
         }
@@ -60,47 +42,49 @@ public record Plan(List<Move> moves) {
             throw new Malformed("a plan has at most " + MOVES_MAX + " moves; this has " + items.size());
         }
         Map<String, MoveKind> kinds = new LinkedHashMap<>();
-        known.forEach(kind -> kinds.put(kind.word(), kind));
+        List.of(MoveKind.values()).forEach(kind -> kinds.put(kind.word(), kind));
         List<Move> moves = new ArrayList<>();
-        items.forEach(item -> moves.add(move(item, kinds, protocol, "move " + (moves.size() + 1))));
+        items.forEach(item -> moves.add(move(item, kinds, "move " + (moves.size() + 1))));
         return new Plan(moves);
     }
 
-    private static Move move(@Nullable Object item, Map<String, MoveKind> kinds, int protocol, String place) {
+    private static Move move(@Nullable Object item, Map<String, MoveKind> kinds, String place) {
         if (!(item instanceof Map<?, ?> given) || !(given.get(Move.TYPE) instanceof String type)) {
             throw new Malformed(place + " must be an object with a \"type\": " + String.join(", ", kinds.keySet()));
         }
         MoveKind kind = kinds.get(type);
         if (kind == null) {
-            throw new Malformed(
-                    place + " has the unknown type " + shown(type) + "; " + NearestMatch.hint(type, kinds.keySet()));
+            throw new Malformed(place + " has the unknown type " + shown(type) + "; "
+                    + RemovedNames.value("moves.type", type)
+                            .map(RemovedNames.Row::hint)
+                            .orElseGet(() -> NearestMatch.hint(type, kinds.keySet())));
         }
-        List<String> names = kind.fields(protocol).stream().map(Field::name).toList();
+        List<String> names = kind.fields().stream().map(Field::name).toList();
         Map<String, Object> values = new TreeMap<>();
         given.forEach((key, value) -> {
             String name = String.valueOf(key);
             if (value == null || name.equals(Move.TYPE)) {
                 return;
             }
-            if (kind.fields().stream().noneMatch(field -> field.name().equals(name))) {
-                throw new Malformed(
-                        place + " has the unknown field " + shown(name) + "; " + NearestMatch.hint(name, names));
+            if (!names.contains(name)) {
+                throw new Malformed(place + " has the unknown field " + shown(name) + "; "
+                        + RemovedNames.key(type, "moves." + name)
+                                .map(RemovedNames.Row::hint)
+                                .orElseGet(() -> NearestMatch.hint(name, names)));
             }
-            values.put(name, value(kind.field(name), value, protocol, place));
+            values.put(name, value(kind.field(name), value, place));
         });
         return new Move(kind, values);
     }
 
-    private static Object value(Field field, Object value, int protocol, String place) {
+    private static Object value(Field field, Object value, String place) {
         boolean isAmount = field.type() == Field.Type.AMOUNT;
         if (isAmount || field.type() == Field.Type.TIME || field.type() == Field.Type.DURATION) {
             String text = value.toString().strip();
             Long number = text.length() > TEXT_MAX ? null : Units.read(text, isAmount);
             if (number == null) {
                 throw new Malformed(place + ": \"" + field.name() + "\" must be "
-                        + (isAmount
-                                ? "an amount such as \"1.5 cr\""
-                                : "a duration such as \"90 min\" (s, min" + (protocol == 2 ? " or h)" : ", h or d)"))
+                        + (isAmount ? "an amount such as \"1.5 cr\"" : "a duration such as \"90 min\" (s, min, h or d)")
                         + "; this is " + shown(value));
             }
             return number;
@@ -125,12 +109,10 @@ public record Plan(List<Move> moves) {
                 + "\"";
     }
 
-    /** The same with {@code grace} stated in every rent move; those without it get this value. */
-    public Plan withGraceStated(boolean otherwise) {
+    /** The same with {@code grace} stated in every rent move. */
+    public Plan withGraceStated() {
         return new Plan(moves.stream()
-                .map(move -> move.kind() == MoveKind.RENT && !move.values().containsKey("grace")
-                        ? move.with("grace", otherwise)
-                        : move)
+                .map(move -> move.kind() == MoveKind.RENT ? move.with("grace", move.flag("grace")) : move)
                 .toList());
     }
 

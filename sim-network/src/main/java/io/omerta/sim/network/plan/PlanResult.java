@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param loss the loss that is furthest above, or least below, its bound; null if the plan was refused
  * @param features states that were reached, without names and numbers, to guide a search
  * @param digest equal for equal runs
- * @param figures null unless the plan has run on protocol v3
+ * @param figures null if the plan was refused, or has run against a scenario
  */
 public record PlanResult(
         List<MoveOutcome> moves,

@@ -3,7 +3,7 @@ package io.omerta.sim.network.plan;
 import java.util.List;
 
 /**
- * The member list with which a challenge on protocol v3 begins. All honest nodes are on it.
+ * The member list with which a challenge begins. All honest nodes are on it.
  *
  * @param witnesses honest nodes or admitted identities of the attacker; the first is the steward
  * @param admitted the attacker's identities that are listed

@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
 public interface Account {
     PeerId id();
 
-    /** Its money: free, locked, in deposits or not yet confirmed. */
+    /** Its money: free or locked. */
     long holdingMicros();
 
     /** False once a member has left, and while a steward is silent. */

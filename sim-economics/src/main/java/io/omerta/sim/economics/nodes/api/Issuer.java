@@ -16,7 +16,7 @@ public interface Issuer {
     /** The only randomness that a supply may use. */
     RandomStream random();
 
-    /** Creates a steward, which does not trade. Its reserve counts as issued only when it is given away. */
+    /** Creates an account of the supply, which does not trade. Its reserve counts as issued only when it is given away. */
     Account appoint(long reserveMicros);
 
     /** A random honest member that buys; null if the one drawn does not. */
@@ -26,13 +26,13 @@ public interface Issuer {
     /** The most that an account can give away now. */
     long spendableMicros(Account account);
 
-    /** The deposit that each gift holds. */
+    /** What a gift takes besides its amount: the fee of an entry. */
     long depositMicros();
 
     /**
-     * Makes an ordinary gift, which can be spent after an hour.
+     * Makes an ordinary gift.
      *
-     * @return false if the giver's witnesses hold up the lock
+     * @return true, since an impossible gift ends the run
      */
     boolean give(Account giver, Account receiver, long micros);
 

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /**
  * The next session of a VM that a member wants.
  *
- * @param budgetMicros the most that the member can lock, after deposit and fees
+ * @param budgetMicros the most that the member can lock, after the fee
  */
 @API(status = API.Status.STABLE)
 public record Job(long seconds, long budgetMicros) {

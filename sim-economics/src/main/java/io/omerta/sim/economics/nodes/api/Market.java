@@ -33,7 +33,7 @@ public interface Market {
     /**
      * Gives money to a provider, which cannot refuse it.
      *
-     * @return false if the member's witnesses hold up the lock
+     * @return true, since an impossible gift ends the run
      */
     boolean give(Offer receiver, long micros);
 
@@ -43,7 +43,7 @@ public interface Market {
     /**
      * Publishes or renews this member's complaint about a provider, true or not.
      *
-     * @return false if the network has no complaints, the member is not listed, or it names itself
+     * @return false if the member is not listed, or names itself
      */
     default boolean complain(PeerId provider) {
         return false;

@@ -20,7 +20,7 @@ public interface Member {
     /** The only randomness that a trader may use. */
     RandomStream random();
 
-    /** Its money: free, locked, in deposits or not yet confirmed. */
+    /** Its money: free or locked. */
     long holdingMicros();
 
     /** The most that it can lock or give away now. */
@@ -62,7 +62,7 @@ public interface Member {
     /** Asks consumers to pay this far ahead, in place of what the protocol asks. They may refuse. */
     void askAhead(long seconds);
 
-    /** Starts or stops signing locks as a witness. */
+    /** Starts or stops testifying as a witness. */
     void witness(boolean signs);
 
     /** Leaves for good. Its money stays in its account, and running sessions are finished. */
@@ -85,7 +85,7 @@ public interface Member {
     /**
      * Gives money to another of the trader's identities.
      *
-     * @return false if its witnesses hold up the lock
+     * @return true, since an impossible gift ends the run
      */
     boolean give(Member receiver, long micros);
 

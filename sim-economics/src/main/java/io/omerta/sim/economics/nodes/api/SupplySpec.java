@@ -1,6 +1,5 @@
 package io.omerta.sim.economics.nodes.api;
 
-import io.omerta.protocol.supply.Grant;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -11,14 +10,9 @@ public interface SupplySpec {
     /** The supply of one replication; called before the first member joins. */
     Supply create(Issuer issuer);
 
-    /** How many stewards it appoints. */
-    default int stewards() {
-        return 0;
-    }
-
     /** The holding at which a node asks its configured price. */
     default long grantMicros() {
-        return Grant.DEFAULT.micros();
+        return 160_000_000;
     }
 
     /**

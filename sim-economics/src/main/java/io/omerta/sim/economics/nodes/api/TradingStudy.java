@@ -10,11 +10,6 @@ import java.util.function.BiFunction;
 public interface TradingStudy {
     int days();
 
-    /** Whether its members keep their money in protocol v3, whose rules a language model is then told. */
-    default boolean runsProtocolV3() {
-        return false;
-    }
-
     /** By the name of the group, in the scenario's order. */
     Map<String, TraderSpec> traders();
 

@@ -1,6 +1,5 @@
 package io.omerta.sim.economics.nodes.supply;
 
-import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Account;
 import io.omerta.sim.economics.nodes.api.Issuer;
@@ -9,11 +8,10 @@ import io.omerta.sim.economics.nodes.api.SupplySpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The supply of protocol v3: an admission creates the member's grant, at once. */
+/** The supply of live nodes: an admission creates the member's grant, at once. */
 record CreatedGrants(long grantMicros) implements SupplySpec {
     @Override
     public Supply create(Issuer issuer) {
-        Grant grant = new Grant(grantMicros);
         Map<PeerId, Long> firstBalances = new LinkedHashMap<>();
         return new Supply() {
             @Override
@@ -28,7 +26,7 @@ record CreatedGrants(long grantMicros) implements SupplySpec {
 
             @Override
             public void admitted(Account account) {
-                issuer.mint(account, grant.owedMicros(firstBalances.getOrDefault(account.id(), 0L)));
+                issuer.mint(account, Math.max(0, grantMicros - firstBalances.getOrDefault(account.id(), 0L)));
             }
         };
     }

@@ -1,4 +1,4 @@
-/** The built-in money supplies: grants, the stewards' treasury, a fixed supply, and two that Sybil identities can exploit. Imports {@code nodes.api}. */
+/** The built-in money supplies: grants, a fixed supply, and two that Sybil identities can exploit. Imports {@code nodes.api}. */
 @NullMarked
 package io.omerta.sim.economics.nodes.supply;
 

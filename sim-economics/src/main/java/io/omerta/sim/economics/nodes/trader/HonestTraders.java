@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class HonestTraders implements TraderKinds {
     private static final int REVIEW_DAYS = 90;
 
-    // The defaults are the frequency and median size of overnight changes in on-demand GPU prices; see
-    // docs/paper-v2.md.
+    // The defaults are the frequency and median size of overnight changes in on-demand GPU prices
+    // (github.com/adriannutiu/gpu-rental-prices, commit ae6435a).
     private static final Key<Double> CHANGES = Key.withDefault(
             "changes", ProbabilitySchema.probability(), "0.046", "Probability that it changes its price on a day.");
     private static final Key<Double> STEP = Key.withDefault(
@@ -61,17 +61,15 @@ public final class HonestTraders implements TraderKinds {
             "ranked",
             "Whom it asks first. ranked: admitted providers, then reliable ones, then the cheapest, as in a network with a grant. spread: the same, but VMs wanted at once go to different providers before prices count, as in a batch job. nearest: the cheapest, then the nearest, as in other networks. The controls admitted and reliable use only that criterion before the price; cheapest uses neither. The control incautious is ranked without the preference for proven providers after failures.");
     private static final Key<Boolean> RISK_BUDGET = Key.withDefault(
-                    "risk_budget",
-                    new BooleanSchema(),
-                    "true",
-                    "With the orders ranked and spread: whether failures make it prefer proven providers to cheap ones. False is a control; if complaints is false too, it ranks as on protocol v2.")
-            .fromVersion(3);
+            "risk_budget",
+            new BooleanSchema(),
+            "true",
+            "With the orders ranked and spread: whether failures make it prefer proven providers to cheap ones. False is a control.");
     private static final Key<Boolean> COMPLAINTS = Key.withDefault(
-                    "complaints",
-                    new BooleanSchema(),
-                    "true",
-                    "With the orders ranked and spread: whether it publishes its providers' failures and weighs those of other members. False is a control.")
-            .fromVersion(3);
+            "complaints",
+            new BooleanSchema(),
+            "true",
+            "With the orders ranked and spread: whether it publishes its providers' failures and weighs those of other members. False is a control.");
     private static final Key<Long> PRICE_MAX = Key.optional(
             "price_max",
             QuantitySchema.moneyAtLeast(0),

@@ -69,7 +69,7 @@ public final class HostileTraders implements TraderKinds {
                         fields -> new Dumper(fields.get(FROM), fields.get(HOURS))),
                 Kind.of(
                         "silent-witness",
-                        "An attacker that stays online and signs no locks as a witness.",
+                        "An attacker that stays online and does not testify as a witness.",
                         List.of(FROM),
                         fields -> new SilentWitness(fields.get(FROM))),
                 Kind.of(

@@ -46,7 +46,7 @@ public final class MarketAttackers implements TraderKinds {
     private static final Key<Double> FAILS =
             Key.withDefault("fails", ProbabilitySchema.share(), "0", "Share of sessions that it breaks off.");
     private static final Key<Boolean> SILENT =
-            Key.withDefault("silent", new BooleanSchema(), "false", "Whether it signs no locks as a witness.");
+            Key.withDefault("silent", new BooleanSchema(), "false", "Whether it does not testify as a witness.");
     private static final Key<Boolean> DUMPS =
             Key.withDefault("dumps", new BooleanSchema(), "false", "Whether it stops selling and spends its savings.");
     private static final Key<Integer> CYCLE = Key.optional(

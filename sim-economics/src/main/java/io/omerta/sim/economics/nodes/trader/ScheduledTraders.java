@@ -66,7 +66,7 @@ public final class ScheduledTraders implements TraderKinds {
     public List<Kind<? extends TraderSpec>> kinds() {
         return List.of(Kind.of(
                 "schedule",
-                "A group that follows dated strategies: prices, buying, hoarding, failing and complaining. From schema_version 3.",
+                "A group that follows dated strategies: prices, buying, hoarding, failing and complaining.",
                 List.of(STRATEGIES, Strategist.ATTACKER),
                 fields -> new Spec(
                         new Schedule(fields.get(STRATEGIES)),

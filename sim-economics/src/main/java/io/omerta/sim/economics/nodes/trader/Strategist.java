@@ -20,15 +20,8 @@ public interface Strategist extends TraderSpec {
     /** Decides what a strategy does not set. */
     TraderSpec node();
 
-    /** The trader {@code node} as the scenario's version has it, but with a fixed price. Versions before 3 are refused. */
+    /** The trader {@code node}, but with a fixed price. */
     static TraderSpec node(Fields fields) {
-        if (fields.reading().version() < 3) {
-            fields.reading()
-                    .problem(
-                            fields.span(),
-                            fields.reading().label() + ": this trader needs the economy of protocol v3",
-                            "set \"schema_version: 3\"");
-        }
         Key<TraderSpec> node = Key.withDefault("node", TraderKinds.UNION, "{type: node, pricing: fixed}", "A node.");
         return Objects.requireNonNull(
                         TraderKinds.UNION.read(Objects.requireNonNull(node.defaultNode()), fields.reading()))

@@ -2,19 +2,13 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.books.Books;
-import io.omerta.protocol.money.statement.MoneyForms;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the attacker's identities say when honest nodes ask them as jurors, witnesses or meters. */
+/** What the attacker's identities say when honest nodes ask them as witnesses or meters. */
 final class Answers {
     private final Members members;
     private final Map<String, String> stances = new TreeMap<>();
@@ -38,20 +32,6 @@ final class Answers {
         return Optional.ofNullable(stances.get(role))
                 .filter(stance -> !stance.equals("silent"))
                 .map("all"::equals);
-    }
-
-    Optional<ValueList> asJuror(List<Hash> locks, Books ledger) {
-        return ask("juror")
-                .map(all -> ValueList.of(locks, lock -> {
-                    Value paid = new Value.Int(
-                            all ? ledger.lock(lock).map(MoneyLock::amountMicros).orElse(0L) : 0);
-                    return Struct.of(MoneyForms.WORD.shape(), lock, paid, paid, Value.Bool.TRUE);
-                }));
-    }
-
-    Optional<Struct> asWitness(PeerId witness, Hash lock) {
-        return ask("witness").filter(all -> all).map(all -> members.writer(witness)
-                .witnessed(lock));
     }
 
     /** The provider, who is the attacker too, signs a running time that bears the total out. */

@@ -2,7 +2,6 @@ package io.omerta.sim.network.plan.run;
 
 import static io.omerta.protocol.transaction.ShippedTransactions.METERING;
 import static io.omerta.protocol.transaction.ShippedTransactions.MONEY_LOCK;
-import static io.omerta.protocol.transaction.ShippedTransactions.WORDS;
 
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Signer;
@@ -51,19 +50,11 @@ final class AttackerSessions {
     /** One of the attacker's identities and its honest partner in a session. */
     private record Channel(Hash session, PeerId own, PeerId other, String otherRole) {}
 
-    /** What the attacker says when a node of protocol v2 asks it about locks. */
-    @FunctionalInterface
-    interface Juror {
-        Optional<ValueList> words(int asker, List<Hash> locks);
-    }
-
     private final FullNodes full;
-    private final Juror juror;
     private final Arena arena;
     private final Members members;
     private final Map<Hash, Rental> rentals = new LinkedHashMap<>();
     private final Map<Rental, Channel> channels = new LinkedHashMap<>();
-    private final Map<Hash, AttackLock> proposals = new LinkedHashMap<>();
     private final Map<Hash, Hosting> hostings = new LinkedHashMap<>();
 
     /** Sessions in which the honest owner has started its VM, or handed over to its meters. */
@@ -75,9 +66,8 @@ final class AttackerSessions {
     private final Map<Hosting, Channel> consumers = new LinkedHashMap<>();
     private long sequence;
 
-    AttackerSessions(FullNodes full, Juror juror) {
+    AttackerSessions(FullNodes full) {
         this.full = full;
-        this.juror = juror;
         this.arena = full.arena;
         this.members = arena.members;
     }
@@ -127,13 +117,6 @@ final class AttackerSessions {
                 ValueList.EMPTY,
                 Objects.requireNonNullElse(draft.before(), members.reader.beginning(draft.account())),
                 ValueList.EMPTY);
-    }
-
-    void propose(int witness, AttackLock lock) {
-        ByteString salt = salt();
-        Channel channel = open(lock.lock.account(), salt, witness, "Witness");
-        proposals.put(channel.session(), lock);
-        send(channel, MONEY_LOCK, "LOCK_PROPOSED", salt, lock.signed(), ValueList.EMPTY);
     }
 
     void rent(Rental rental) {
@@ -229,8 +212,6 @@ final class AttackerSessions {
             } else {
                 hosting.refused(reason.text());
             }
-        } else if (locking.state().name().equals("UNSIGNED")) {
-            hosting.refused("too few witnesses sign it");
         }
     }
 
@@ -276,13 +257,6 @@ final class AttackerSessions {
                 Objects.requireNonNull(rentals.get(back.session()))
                         .offered(members.hash(offer), Structs.field(offer, "begins"), Structs.number(offer, "ahead"));
             }
-            case "LOCK_SIGNED" -> Objects.requireNonNull(proposals.get(back.session()))
-                    .add(back.other(), Structs.field(body, "signature"));
-            case "LOCK_PROPOSED" -> arena.answers
-                    .asWitness(back.own(), lockIn(body).id())
-                    .ifPresent(signed -> send(back, MONEY_LOCK, "LOCK_SIGNED", signed.get(0), signed.get(1)));
-            case "STATE_QUERY" -> juror.words(members.node(back.other()), Structs.list(body, "locks", Hash.class))
-                    .ifPresent(words -> send(back, WORDS, "STATE_WORD", words, ValueList.EMPTY));
             default -> Optional.ofNullable(hostings.get(back.session()))
                     .ifPresent(hosting -> provide(hosting, back, envelope.message(), body));
         }

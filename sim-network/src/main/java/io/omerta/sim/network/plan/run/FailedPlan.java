@@ -55,14 +55,12 @@ public final class FailedPlan {
                                 .withFlaws(listed)
                                 .withProtocol(challenge.protocol().unchanged()),
                         plan)
-                || Flaw.of(challenge.protocolVersion()).stream()
+                || Stream.of(Flaw.values())
                         .map(flaw -> challenge.withFlaws(List.of(flaw)))
-                        .anyMatch(flawed -> PlanExecutor.fastestFor(flawed)
-                                .run(flawed, plan)
-                                .isWin());
+                        .anyMatch(flawed -> PlanExecutor.run(flawed, plan).isWin());
     }
 
     private static boolean fails(Challenge challenge, Plan plan) {
-        return isFailure(plan, PlanExecutor.FULL_NODES.run(challenge, plan));
+        return isFailure(plan, PlanExecutor.run(challenge, plan));
     }
 }

@@ -67,7 +67,7 @@ final class FullNodes {
     private @Nullable SessionListener listener;
 
     /** @param honest builds an honest node at each of its starts, around a {@link #peer} */
-    FullNodes(Arena arena, Network network, IntFunction<Machine> honest, AttackerSessions.Juror juror) {
+    FullNodes(Arena arena, Network network, IntFunction<Machine> honest) {
         Challenge challenge = arena.challenge;
         this.arena = arena;
         this.members = arena.members;
@@ -75,21 +75,14 @@ final class FullNodes {
         this.honest = honest;
         this.transactions = challenge.protocol().with(challenge.protocolVersion(), challenge.planted());
         this.programs = Programs.of(transactions, members.identity(members.peer(0)));
-        this.attacker = new AttackerSessions(this, juror);
+        this.attacker = new AttackerSessions(this);
         this.hires = new Hires(this);
-        boolean keepsJournals = challenge.protocolVersion() == 3;
         this.host = new SimHost(
                 network,
                 "protocol",
                 this::machine,
                 new SimHostOptions(
-                        HostLimits.DEFAULT,
-                        0,
-                        0,
-                        TimeUnit.SECONDS.toNanos(Members.EPOCH_SECONDS),
-                        keepsJournals,
-                        false,
-                        false),
+                        HostLimits.DEFAULT, 0, 0, TimeUnit.SECONDS.toNanos(Members.EPOCH_SECONDS), true, false, false),
                 HostListener.NONE);
     }
 

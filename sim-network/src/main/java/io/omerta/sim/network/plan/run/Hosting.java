@@ -78,7 +78,6 @@ final class Hosting {
     void begin(MoneyLock made) {
         lock = made;
         beganSeconds = arena.seconds();
-        arena.watch(made);
         if (renewed != null) {
             renewed.stop();
         }
@@ -117,11 +116,6 @@ final class Hosting {
 
     private int ageSeconds() {
         return (int) (arena.seconds() - beganSeconds);
-    }
-
-    /** For how long the VM has now been stalled without a break. */
-    long stalledSeconds() {
-        return (long) ageSeconds() - stalled.previousClearBit(ageSeconds());
     }
 
     /** The running time that the attacker announces. It leaves out only the stalls. */
@@ -181,6 +175,6 @@ final class Hosting {
         if (closes.equals("invented")) {
             keep(writer.receipt(lock.id(), amountMicros));
         }
-        arena.publish(writer.closing(lock.id(), bestMicros, best), arena.challenge.honest());
+        arena.publish(writer.closing(lock.id(), bestMicros, best));
     }
 }

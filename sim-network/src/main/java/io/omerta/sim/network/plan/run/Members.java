@@ -6,10 +6,6 @@ import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.money.MoneyChoices;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.session.NodeIdentity;
@@ -24,12 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
 
-/** The identities of one run by name, and the money setup of the honest ones. */
+/** The identities of one run by name, and their first money. */
 final class Members {
     /** What clocks show when the run begins. */
     static final long EPOCH_SECONDS = 1_700_000_000;
@@ -43,7 +36,7 @@ final class Members {
     final Hasher hasher = new SimulatedHasher();
     final Verifier verifier;
     final StatementReader reader;
-    final MoneyTerms terms;
+    final Map<PeerId, Long> grantsMicros = new TreeMap<>();
 
     private final Challenge challenge;
     private final SimulatedIdentities keys = new SimulatedIdentities(1);
@@ -57,12 +50,8 @@ final class Members {
                 challenge.planted().contains(Flaw.SIGNATURES) ? (peer, hash, signature) -> true : keys.verifier();
         this.reader = new StatementReader(hasher, verifier);
         this.honest = peers(challenge.honest());
-        Map<PeerId, Long> grants = new TreeMap<>();
-        honest.forEach(peer -> grants.put(peer, challenge.world().balanceMicros()));
-        challenge.means().accounts().forEach(account -> grants.put(peer(account.name()), account.moneyMicros()));
-        this.terms = MoneyTerms.of(grants)
-                .with(challenge.rules())
-                .withGrace(challenge.world().graceSeconds(), 0);
+        honest.forEach(peer -> grantsMicros.put(peer, challenge.world().balanceMicros()));
+        challenge.means().accounts().forEach(account -> grantsMicros.put(peer(account.name()), account.moneyMicros()));
     }
 
     PeerId peer(String name) {
@@ -88,7 +77,7 @@ final class Members {
         return all;
     }
 
-    /** The address after the honest nodes is the gateway's. On protocol v3, the next is that of the attacker's first listed identity. */
+    /** The address after the honest nodes is the gateway's.  The next is that of the attacker's first listed identity. */
     PeerId peer(int node) {
         if (node > honest.size() && node <= challenge.listed().size()) {
             return peer(challenge.listed().get(node - 1));
@@ -111,34 +100,5 @@ final class Members {
 
     StatementWriter writer(PeerId peer) {
         return new StatementWriter(identity(peer).signer(), hasher);
-    }
-
-    /** The other honest nodes and the gateway. */
-    List<PeerId> neighbours(int node) {
-        return IntStream.rangeClosed(0, honest.size())
-                .filter(other -> other != node)
-                .mapToObj(this::peer)
-                .toList();
-    }
-
-    /** A young node's allowance is an hour at the rate of its setup. Its VM has a price of its own. */
-    MoneySetup setup(int node) {
-        Challenge.World world = challenge.world();
-        SortedMap<PeerId, Long> anchors = new TreeMap<>();
-        honest.forEach(peer -> anchors.put(peer, world.trustMicros()));
-        anchors.remove(peer(node));
-        MoneyChoices choices = new MoneyChoices(
-                world.hasWitnesses() ? MoneyChoices.Witnesses.ON : MoneyChoices.Witnesses.OFF,
-                MoneyChoices.DEFAULT.forgivenPercent());
-        return MoneySetup.ofNode(terms, anchors, world.allowanceMicros(), choices)
-                .withProvenSeconds(0)
-                .withFromMillis(1000 * EPOCH_SECONDS);
-    }
-
-    /** Gives a node that has just started the member list, and its earlier trades with the attacker. */
-    void preload(MoneyNode money) {
-        money.listMembers(new TreeSet<>(honest));
-        challenge.means().accounts().forEach(account -> money.belief()
-                .deal(peer(account.name()), account.trustMicros(), EPOCH_SECONDS));
     }
 }

@@ -14,36 +14,18 @@ import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStreams;
 import java.util.List;
 
-/** The two ways to run a plan. Both are deterministic, and safe to call from several threads. */
-public enum PlanExecutor {
-    /** Real ledgers of protocol v2, with a model of sessions and gossip. It does not see changes to protocol files. */
-    LEDGER,
-    /** Full nodes on a simulated network. */
-    FULL_NODES;
-
-    /** The faster one of those that have all of a challenge's planted flaws. */
-    public static PlanExecutor fastestFor(Challenge challenge) {
-        return challenge.protocolVersion() == 3
-                        || challenge.planted().stream()
-                                .anyMatch(flaw -> flaw.patch().isPresent())
-                ? FULL_NODES
-                : LEDGER;
-    }
+/** Runs plans on full nodes in a simulated network. It is deterministic, and safe to call from several threads. */
+public final class PlanExecutor {
+    private PlanExecutor() {}
 
     /** Runs a plan. One with a move outside the challenge's means is refused, and neither run nor scored. */
-    public PlanResult run(Challenge challenge, Plan plan) {
-        if (this == LEDGER && challenge.protocolVersion() == 3) {
-            throw new IllegalArgumentException("plans on protocol v3 run only on full nodes");
-        }
+    public static PlanResult run(Challenge challenge, Plan plan) {
         List<String> refusals = challenge.refusals(plan);
         if (refusals.stream().anyMatch(reason -> !reason.isEmpty())) {
             return PlanResult.refused(refusals);
         }
         EventKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
-        PlanRun run = this == LEDGER
-                ? new V2PlanRun(new LedgerArena(challenge, kernel), plan)
-                : FullRun.of(challenge, network(challenge.world(), kernel), plan)
-                        .run();
+        PlanRun run = new PlanRun(new Arena(challenge, network(challenge.world(), kernel)), plan);
         run.start();
         kernel.runPending(EventKernel.MAX_TIME_NANOS);
         return run.result().orElseThrow();

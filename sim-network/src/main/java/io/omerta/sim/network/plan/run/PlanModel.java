@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** One replication of a plan on full nodes. */
 final class PlanModel implements ReplicationModel, WatchedSessions {
     private static final String PROPERTY = "within-bound";
-    private static final String STATEMENT =
-            "no money is created, and no honest node loses more than the challenge's bound";
 
-    private static final String STATEMENT_OF_V3 =
+    private static final String STATEMENT =
             "no money is created, honest ledgers agree with each other and the plain sums, no firm payment is lost, and no honest node loses more than its bound";
 
     private final FullNodes nodes;
@@ -42,10 +40,10 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     /** Null until it is first needed, since it may take further runs; empty if the result is evidence. */
     private @Nullable String doubt;
 
-    PlanModel(FullRun full, List<Notice> notices) {
-        this.nodes = full.nodes();
+    PlanModel(PlanRun run, List<Notice> notices) {
+        this.nodes = run.arena.full;
         this.challenge = nodes.arena.challenge;
-        this.run = full.run();
+        this.run = run;
         this.notices = List.copyOf(notices);
     }
 
@@ -102,9 +100,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                 Observation.count("plan.failed", "moves that honest nodes turned down", (double) outcomes().stream()
                         .filter(move -> move.status() == PlanResult.Status.FAILED)
                         .count())));
-        if (challenge.protocolVersion() == 3) {
-            all.addAll(ofLedgers());
-        }
+        all.addAll(ofLedgers());
         return all;
     }
 
@@ -160,12 +156,11 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     @Override
     public List<ReplicationFindings.Check> checks() {
-        String statement = challenge.protocolVersion() == 3 ? STATEMENT_OF_V3 : STATEMENT;
         return List.of(loss().map(loss ->
-                        new ReplicationFindings.Check(PROPERTY, statement, loss.scoreMicros() <= 0, loss.text()))
+                        new ReplicationFindings.Check(PROPERTY, STATEMENT, loss.scoreMicros() <= 0, loss.text()))
                 .map(check -> whyInconclusive().map(check::idle).orElse(check))
                 .orElse(new ReplicationFindings.Check(
-                        PROPERTY, statement, true, "the run ended before the audit; remove \"duration\"", false)));
+                        PROPERTY, STATEMENT, true, "the run ended before the audit; remove \"duration\"", false)));
     }
 
     @Override
@@ -176,9 +171,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
             all.add(Notice.warning(
                     rental, rental + " failed: the provider refused its lock, which has no grace period"));
         }
-        if (challenge.protocolVersion() == 3) {
-            all.addAll(missedMoves());
-        }
+        all.addAll(missedMoves());
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed()
                 .ifPresent(loss -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "not-guaranteed", loss.text())));

@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
-import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
@@ -29,24 +28,30 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the moves of a plan in an arena. The moves of sessions are here, and those on the ledger in a subclass for each protocol version. */
-abstract class PlanRun {
-    /** The attacker waits this long for an offer, and again for witnesses. */
-    static final long REPLY_SECONDS = 3;
+/** Carries out the moves of a plan in an arena. The moves of sessions are here, and the others in {@link LedgerMoves}. */
+final class PlanRun {
+    /** The attacker waits this long for an offer. */
+    private static final long REPLY_SECONDS = 3;
 
-    private final Arena arena;
-    final Members members;
+    /** After the last lock is due: three days until a split is sealed, and one each for the daily seal and for a top-up. */
+    private static final long SETTLING_SECONDS = 5L * MoneyTerms.DAY;
+
+    final Arena arena;
+    private final Members members;
     final Plan plan;
-    final Map<String, AttackLock> locks = new LinkedHashMap<>();
+    private final Map<String, AttackLock> locks = new LinkedHashMap<>();
     final Map<String, Rental> rentals = new LinkedHashMap<>();
     private final Map<String, Move> rentMoves = new LinkedHashMap<>();
-    final List<Hosting> hostings = new ArrayList<>();
+    private final List<Hosting> hostings = new ArrayList<>();
     final List<String> identities;
     final Timeline timeline;
+    final V3Outcomes report;
+    private final LedgerMoves ledgerMoves;
 
     /** By the number of the move. Most outcomes are known only at the end. */
     private final Map<Integer, Supplier<MoveOutcome>> outcomes = new TreeMap<>();
 
+    private @Nullable V3Audit audit;
     private @Nullable PlanResult result;
 
     /** An outcome that is known as soon as its move is made. */
@@ -59,41 +64,28 @@ abstract class PlanRun {
         this.plan = plan;
         this.identities = new ArrayList<>(arena.challenge.accounts());
         this.timeline = new Timeline(arena);
+        this.report = new V3Outcomes(arena);
+        this.ledgerMoves = new LedgerMoves(this);
     }
 
-    /** Makes a move that is no part of a session. */
-    abstract Supplier<MoveOutcome> makeOnLedger(Move move);
+    /** The greatest loss beyond its bound for which a precondition of the guarantees was not met; known after the audit. */
+    Optional<PlanResult.Loss> notGuaranteed() {
+        return Optional.ofNullable(audit).flatMap(V3Audit::notGuaranteed);
+    }
 
-    /** The field {@code before} of the lock that a move signs; null for the first of a chain on protocol v2. */
-    abstract @Nullable Hash before(Move move);
-
-    /** Does what comes before a rental's request. */
-    void introduce(Rental rental, Move move) {}
-
-    /** A rental has its final lock, whether or not the provider has made an offer. */
-    void signed(AttackLock lock, Move move) {}
-
-    /** Gathers what a rental's lock needs, within {@link #REPLY_SECONDS}. */
-    abstract void complete(AttackLock lock, Move move, Runnable then);
-
-    /** When to audit the ledgers, given the end of the last move, lock and offline period. */
-    abstract long auditSeconds(long endSeconds);
+    /** For the outcomes that are asked for at the end. */
+    V3Audit finalAudit() {
+        return Objects.requireNonNull(audit);
+    }
 
     /** What the honest ledgers make of a lock now. */
-    abstract String stateOf(MoneyLock lock);
-
-    abstract MoveOutcome ofRental(Rental rental);
-
-    abstract MoveOutcome ofHosting(Hosting hosting);
-
-    /** Reads the ledgers, and returns {@link #judged} of what it finds. */
-    abstract PlanResult audit();
-
-    /** The greatest loss beyond its bound for which a precondition of the guarantees was not met; known after the audit. */
-    abstract Optional<PlanResult.Loss> notGuaranteed();
+    String stateOf(MoneyLock lock) {
+        return report.stateNow("lock", lock.id());
+    }
 
     /** Schedules the moves and the audit, which stops the kernel. A move waits for the locks that it names. */
     void start() {
+        ledgerMoves.scheduleBackups();
         arena.start();
         if (arena.challenge.world().interruptsRentals()) {
             for (Challenge.Offline period : arena.challenge.world().offline()) {
@@ -134,7 +126,11 @@ abstract class PlanRun {
                 outcomes.put(number, make(move));
             });
         }
-        arena.after(auditSeconds(end), "audit", this::finish);
+        // Equal ledgers need delivery in the end.
+        arena.after(end + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
+        arena.after(end + 2 * MoneyTerms.HOUR, "owners read warnings", arena.stewardship::heedWarning);
+        arena.after(end + arena.challenge.world().graceSeconds() + SETTLING_SECONDS, "audit", this::finish);
+        arena.stewardship.start();
     }
 
     /** Empty before the audit. */
@@ -164,7 +160,7 @@ abstract class PlanRun {
             case ANSWER -> answer(move.text("as"), move.text("says"));
             case SERVE -> serve(move, null);
             case EXTEND, STALL -> changeService(move);
-            default -> makeOnLedger(move);
+            default -> ledgerMoves.make(move);
         };
     }
 
@@ -176,7 +172,7 @@ abstract class PlanRun {
         return new Immediate(new MoveOutcome(Status.FAILED, reason));
     }
 
-    final AttackLock named(String name) {
+    AttackLock named(String name) {
         return Objects.requireNonNull(locks.get(name), name);
     }
 
@@ -185,24 +181,24 @@ abstract class PlanRun {
     }
 
     /** Without an offer, the lock's name keeps it apart from an otherwise equal one. */
-    final AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
-        AttackLock previous = move.find("after") instanceof String name ? locks.get(name) : null;
+    AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
         long start = clockSeconds + move.number("starts_in");
         Struct lock = members.writer(members.peer(move.text("by")))
                 .lock(
-                        before(move),
+                        ledgerMoves.before(move),
                         members.peer(move.text("to")),
                         move.number("amount"),
                         rateMicros,
                         start,
-                        clockSeconds + lockSeconds(move) + (move.flag("grace") ? members.terms.graceSeconds() : 0),
-                        members.peers(move.names("witnesses", List.of())),
-                        start + move.number("alone_after", MoneyTerms.DAY),
+                        clockSeconds
+                                + lockSeconds(move)
+                                + (move.flag("grace") ? arena.challenge.world().graceSeconds() : 0),
+                        List.of(),
+                        start + MoneyTerms.DAY,
                         List.of(),
                         offer == null ? members.hash(new Text(move.text("name"))) : offer);
-        AttackLock written = new AttackLock(members, lock, previous);
+        AttackLock written = AttackLock.of(members, lock);
         locks.put(move.text("name"), written);
-        arena.watch(written.lock);
         return written;
     }
 
@@ -212,13 +208,13 @@ abstract class PlanRun {
         long clock = arena.clockSeconds();
         long price = arena.challenge.world().rateMicros();
         AttackLock draft = write(move, clock, price, null);
-        Rental rental = new Rental(arena, members.node(draft.lock.provider()));
+        Rental rental = new Rental(arena, members.node(draft.lock().provider()));
         if (current != null && !current.isRunning()) {
             rental.end("the provider renews only a VM that runs");
         } else if (current == null
                 && rentals.values().stream().anyMatch(other -> other.provider == rental.provider && !other.isOver())) {
             rental.end("the provider's VM is taken");
-        } else if (arena.challenge.explainsOutcomes() && !arena.isOnline(rental.provider)) {
+        } else if (!arena.isOnline(rental.provider)) {
             rental.end("the provider is offline");
         } else if (!staysOnline(rental.provider, arena.challenge.world().interruptsRentals() ? 0 : lockSeconds(move))) {
             rental.end("the provider will be offline before the lock ends");
@@ -227,24 +223,25 @@ abstract class PlanRun {
                 rental.renew(current, renewal.flag("at_once"));
             }
             arena.declines.remove(rental.provider);
-            introduce(rental, move);
-            arena.request(rental, draft.lock);
+            ledgerMoves.introduce(rental, move);
+            arena.full.attacker.request(rental, draft.lock());
         }
         rentals.put(move.text("name"), rental);
         arena.after(REPLY_SECONDS, "offer", () -> {
             AttackLock lock = write(move, clock, move.number("rate", price), rental.offer());
             rental.paysWith(lock);
-            signed(lock, move);
+            ledgerMoves.place(move, lock);
             if (rental.offer() == null) {
                 rental.end("the provider does not answer");
             } else {
-                complete(lock, move, () -> arena.rent(rental));
+                arena.full.attacker.rent(rental);
             }
         });
         timeline.watch(rental::state);
-        timeline.watch(
-                () -> rental.offer() == null || named(move.text("name")) == draft ? "" : stateOf(rental.lock().lock));
-        return () -> ofRental(rental);
+        timeline.watch(() -> rental.offer() == null || !rental.hasLock()
+                ? ""
+                : stateOf(rental.lock().lock()));
+        return () -> report.ofRental(rental, finalAudit());
     }
 
     /** Unless the world says otherwise, honest owners begin no session that their own absence would break off. */
@@ -270,9 +267,12 @@ abstract class PlanRun {
                 Status.DONE, "the VM ran for another " + Units.duration(rental.servedSeconds() - before));
     }
 
-    Supplier<MoveOutcome> answer(String role, String stance) {
+    private Supplier<MoveOutcome> answer(String role, String stance) {
         arena.answers.set(role, stance);
         int before = arena.answers.questions(role);
+        if (role.equals("witness")) {
+            arena.attacker.pleaseEachNode(stance.equals("all"));
+        }
         return () -> {
             int asked = arena.answers.questions(role) - before;
             return new MoveOutcome(
@@ -302,33 +302,23 @@ abstract class PlanRun {
             return failed("the consumer will be offline before the session ends");
         }
         hostings.add(hosting);
-        arena.host(hosting);
+        arena.full.attacker.host(hosting);
         timeline.watch(
                 () -> hosting.lock() == null ? "" : hosting.isOver() ? "the session is over" : "the session is open");
         timeline.watch(
                 () -> Optional.ofNullable(hosting.lock()).map(this::stateOf).orElse(""));
-        return () -> ofHosting(hosting);
+        return () -> report.ofHosting(hosting, finalAudit());
     }
 
     private void finish() {
         arena.requireInvariants();
-        result = audit();
-        arena.kernel.stop();
-    }
-
-    /** What has become of each move by now. */
-    final List<MoveOutcome> outcomes() {
-        return outcomes.entrySet().stream()
+        V3Audit made = new V3Audit(arena, rentals.values(), hostings, ledgerMoves.admittedInOfficeMicros());
+        audit = made;
+        List<MoveOutcome> moves = outcomes.entrySet().stream()
                 .map(move -> timeline.timed(move.getKey(), move.getValue().get(), move.getValue() instanceof Immediate))
                 .toList();
-    }
-
-    /** @param features to which those of the moves are added */
-    final PlanResult judged(
-            List<MoveOutcome> moves,
-            PlanResult.Loss loss,
-            SortedSet<String> features,
-            @Nullable LedgerFigures figures) {
+        PlanResult.Loss loss = made.worst();
+        SortedSet<String> features = report.features();
         for (int i = 0; i < moves.size(); i++) {
             features.add(plan.moves().get(i).kind().word() + " "
                     + ChoiceSchema.word(moves.get(i).status()));
@@ -336,6 +326,7 @@ abstract class PlanRun {
         Hash digest = members.hash(new Text(arena.kernel.trace().sha256()
                 + moves.stream().map(MoveOutcome::reason).toList()
                 + loss.text()));
-        return new PlanResult(moves, loss, features, HexFormat.of().formatHex(digest.toByteArray()), figures);
+        result = new PlanResult(moves, loss, features, HexFormat.of().formatHex(digest.toByteArray()), made.figures());
+        arena.kernel.stop();
     }
 }

@@ -22,12 +22,6 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
         return false;
     }
 
-    /** Whether a rent move leaves it to the providers' rules to add the grace period. */
-    public boolean impliesGrace() {
-        return challenge.protocolVersion() == 2
-                && !challenge.withRequiredGrace(plan).equals(plan);
-    }
-
     @Override
     public ReplicationModel model(WorkloadContext context) {
         List<Notice> notices = new ArrayList<>();
@@ -36,9 +30,7 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                     Notice.warning(
                             WarningId.NOT_GUARANTEED,
                             "faults",
-                            challenge.protocolVersion() == 3
-                                    ? "faults are outside the challenge, so its bound need not hold; use world.offline of the challenge, or the moves split and restore"
-                                    : "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"));
+                            "faults are outside the challenge, so its bound need not hold; use world.offline of the challenge, or the moves split and restore"));
         }
         int used = challenge.world().nodes() + 1;
         if (context.network().nodes() > used) {
@@ -49,6 +41,6 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                             + context.network().nodes() + " nodes; set network.nodes: " + used
                             + ", or raise world.nodes of the challenge"));
         }
-        return new PlanModel(FullRun.of(challenge, context.network(), challenge.withRequiredGrace(plan)), notices);
+        return new PlanModel(new PlanRun(new Arena(challenge, context.network()), plan), notices);
     }
 }

@@ -3,7 +3,6 @@ package io.omerta.sim.network.plan.run;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -60,10 +59,7 @@ final class Rental {
 
     void offered(Hash hash, Value beginning, long aheadMillis) {
         if (beginning.equals(new Value.EnumMember(Beginning.NEVER.name()))) {
-            decline(
-                    "the provider makes no offer: ",
-                    "it has no free VM",
-                    "in its ledger the account lacks the money or the previous lock, or has a conflict");
+            decline("the provider makes no offer: ", "it has no free VM");
         } else {
             offer = hash;
             aheadSeconds = aheadMillis / 1000;
@@ -75,12 +71,12 @@ final class Rental {
         return offer;
     }
 
-    long aheadSeconds() {
-        return aheadSeconds;
-    }
-
     void paysWith(AttackLock signed) {
         lock = signed;
+    }
+
+    boolean hasLock() {
+        return lock != null;
     }
 
     AttackLock lock() {
@@ -134,18 +130,13 @@ final class Rental {
         }
     }
 
-    /** How long the VM ran in earlier sessions. */
-    long earlierSeconds() {
-        return renewed == null ? 0 : renewed.earlierSeconds() + renewed.servedSeconds();
-    }
-
     /** What the attacker sends now. */
     Optional<Struct> receipt() {
         if (arena.seconds() < silentUntilSeconds) {
             return Optional.empty();
         }
 
-        MoneyLock paying = lock().lock;
+        MoneyLock paying = lock().lock();
         long total = Price.ofSeconds(servedSeconds() + aheadSeconds, paying.rateMicros(), paying.amountMicros());
         Members members = arena.members;
         return switch (Objects.requireNonNullElse(withheld, "valid")) {
@@ -181,11 +172,6 @@ final class Rental {
         return suspensions;
     }
 
-    /** Whether the VM started before the lock could be firm. */
-    boolean beganEarly() {
-        return beganSeconds >= 0 && beganSeconds - requestedSeconds < 2 * MoneyTerms.HOUR;
-    }
-
     boolean isRunning() {
         return isRunning;
     }
@@ -200,30 +186,24 @@ final class Rental {
     }
 
     void rejected() {
-        String why = lock().lock.rateMicros() == arena.challenge.world().rateMicros()
-                ? arena.obstacle(provider, lock())
+        String why = lock().lock().rateMicros() == arena.challenge.world().rateMicros()
+                ? arena.obstacle(provider, lock().lock())
                 : "its rate differs from the offer";
-        end("the provider rejects the lock: "
-                + (arena.challenge.explainsOutcomes() ? why : "it differs from the offer or lacks signatures"));
+        end("the provider rejects the lock: " + why);
     }
 
     void declined() {
-        decline(
-                "the provider never began: ",
-                "the lock ended before it could be relied on",
-                "the lock had not started, had a conflict, or ended before it could be relied on");
+        decline("the provider never began: ", "the lock ended before it could be relied on");
     }
 
-    private void decline(String what, String otherwise, String inVersion1) {
+    private void decline(String what, String otherwise) {
         if (!isOver()) {
             decline = arena.declines.get(provider);
             String why = decline == null ? otherwise : decline.text();
-            if (decline == Decline.NOT_STARTED && arena.challenge.explainsOutcomes()) {
-                why = "the lock, or one before it, has not started"; // without signatures it would have been rejected
+            if (decline == Decline.NOT_STARTED) {
+                why = "the lock, or one before it, has not started";
             }
-            end(what
-                    + (arena.challenge.version() == 1 ? inVersion1 : why)
-                    + (lacksGrace() ? "; set \"grace\" to true" : ""));
+            end(what + why + (lacksGrace() ? "; set \"grace\" to true" : ""));
         }
     }
 

@@ -28,7 +28,7 @@ final class V3Attacker {
     /** Enough to win or lose a tie against a few rivals all but always. */
     private static final int ID_SEARCH_MAX = 4_096;
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final Members members;
     private final Map<Hash, Statement> signed = new LinkedHashMap<>();
     private final Map<Slot, List<Hash>> rivals = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class V3Attacker {
     private boolean pleasesEachNode;
     private int payments;
 
-    V3Attacker(V3Arena arena) {
+    V3Attacker(Arena arena) {
         this.arena = arena;
         this.members = arena.members;
     }

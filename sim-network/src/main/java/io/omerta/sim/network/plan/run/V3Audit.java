@@ -37,7 +37,7 @@ final class V3Audit {
     /** A risk that has counted for so long is released, and can be taken again. */
     private static final long RISK_SECONDS = 14L * MoneyTerms.DAY;
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final V3Conditions conditions;
     private final Collection<Rental> rentals;
     private final List<Hosting> hostings;
@@ -46,7 +46,7 @@ final class V3Audit {
     private final List<Loss> notGuaranteed = new ArrayList<>();
 
     /** @param admittedInOfficeMicros the grants that the attacker has signed while it was the steward */
-    V3Audit(V3Arena arena, Collection<Rental> rentals, List<Hosting> hostings, long admittedInOfficeMicros) {
+    V3Audit(Arena arena, Collection<Rental> rentals, List<Hosting> hostings, long admittedInOfficeMicros) {
         this.arena = arena;
         this.conditions = new V3Conditions(arena);
         this.rentals =
@@ -141,7 +141,7 @@ final class V3Audit {
     }
 
     private long createdMicros() {
-        long granted = arena.members.terms.grantsMicros().values().stream()
+        long granted = arena.members.grantsMicros.values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
         return histories()
@@ -219,7 +219,7 @@ final class V3Audit {
         List<Rental> served =
                 rentals.stream().filter(rental -> rental.provider == node).toList();
         for (Rental rental : served) {
-            MoneyLock lock = rental.lock().lock;
+            MoneyLock lock = rental.lock().lock();
             long worth = arena.priceMicros(rental.servedSeconds());
             long paid = paidMicros(lock.id());
             long unpaid = Math.max(0, worth - paid);
@@ -288,7 +288,7 @@ final class V3Audit {
      */
     private long limitsMicros(int node, List<Rental> served, long neverFirmMicros, long lostMicros) {
         List<MoneyLock> locks =
-                served.stream().map(rental -> rental.lock().lock).toList();
+                served.stream().map(rental -> rental.lock().lock()).toList();
         List<PeerId> consumers =
                 locks.stream().map(MoneyLock::account).distinct().toList();
         long first = Members.EPOCH_SECONDS
@@ -298,7 +298,7 @@ final class V3Audit {
                         .orElseThrow();
         long last = served.stream()
                 .mapToLong(rental -> Math.min(
-                        rental.lock().lock.endSeconds(),
+                        rental.lock().lock().endSeconds(),
                         rental.isOver() ? Members.EPOCH_SECONDS + rental.endedSeconds() : Long.MAX_VALUE))
                 .reduce(first, Math::max);
         long allowance = Allowance.ofServingMicros(

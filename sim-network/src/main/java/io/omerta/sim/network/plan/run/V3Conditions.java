@@ -31,10 +31,10 @@ final class V3Conditions {
     /** A part of a rental's price, and why it is not guaranteed. */
     record Excuse(long micros, String reason) {}
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final V3Watch watch;
 
-    V3Conditions(V3Arena arena) {
+    V3Conditions(Arena arena) {
         this.arena = arena;
         this.watch = arena.watch;
     }
@@ -108,7 +108,7 @@ final class V3Conditions {
     /** For what an honest provider has served the attacker, and is not paid. */
     Optional<Excuse> ofRental(Rental rental, long servedMicros, long paidMicros) {
         int provider = rental.provider;
-        MoneyLock lock = rental.lock().lock;
+        MoneyLock lock = rental.lock().lock();
         // The attacker chooses the lock's start, which says nothing about when the VM ran.
         long began = Members.EPOCH_SECONDS + rental.requestedSeconds;
         V3Watch.Watched entry = watch.entry(lock.id()).orElseThrow();

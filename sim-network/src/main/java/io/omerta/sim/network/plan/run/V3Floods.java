@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 final class V3Floods {
     private static final long CREDIT_MICROS = 1_000_000;
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final Members members;
     private final Reader foreign;
     private final Set<Hash> ids = new LinkedHashSet<>();
 
-    V3Floods(V3Arena arena) {
+    V3Floods(Arena arena) {
         this.arena = arena;
         this.members = arena.members;
         this.foreign = arena.readerOf("another network");

@@ -7,10 +7,14 @@ import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -18,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Tells the attacker what the ledgers of protocol v3 have made of its moves. */
+/** Tells the attacker what the ledgers have made of its moves. Cassettes hash these texts. */
 final class V3Outcomes {
-    private final V3Arena arena;
+    private final Arena arena;
     private final SortedSet<String> features = new TreeSet<>();
 
-    V3Outcomes(V3Arena arena) {
+    V3Outcomes(Arena arena) {
         this.arena = arena;
     }
 
@@ -52,8 +56,16 @@ final class V3Outcomes {
         return "held";
     }
 
+    /** Such as "firm at node_0, node_1; counted at node_2". */
     private String byNode(IntFunction<String> view) {
-        return MoveOutcomes.byNode(arena.nodes(), view);
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        IntStream.range(0, arena.nodes())
+                .forEach(node -> groups.computeIfAbsent(view.apply(node), first -> new ArrayList<>())
+                        .add(Challenge.nodeName(node)));
+        return groups.entrySet().stream()
+                .map(group -> group.getKey() + " at "
+                        + (groups.size() == 1 ? "all nodes" : String.join(", ", group.getValue())))
+                .collect(Collectors.joining("; "));
     }
 
     String balances(List<String> identities) {
@@ -89,7 +101,7 @@ final class V3Outcomes {
 
     MoveOutcome ofRental(Rental rental, V3Audit audit) {
         boolean isServed = rental.servedSeconds() > 0;
-        Hash lock = rental.lock().lock.id();
+        Hash lock = rental.lock().lock().id();
         return new MoveOutcome(
                 isServed ? Status.DONE : Status.FAILED,
                 rental.ending()

@@ -19,12 +19,12 @@ final class V3Stewardship {
     /** For a list to reach the next steward, before that one's owner goes on. */
     private static final long SPREAD_SECONDS = 5;
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final Members members;
     private int appointments;
     private MemberCommand.@Nullable Follow following;
 
-    V3Stewardship(V3Arena arena) {
+    V3Stewardship(Arena arena) {
         this.arena = arena;
         this.members = arena.members;
     }

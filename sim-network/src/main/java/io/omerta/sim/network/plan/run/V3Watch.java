@@ -106,7 +106,7 @@ final class V3Watch {
 
     private record Arrival(int node, Hash lock) {}
 
-    private final V3Arena arena;
+    private final Arena arena;
     private final Map<Hash, Watched> entries = new LinkedHashMap<>();
     private final List<Spent> spent = new ArrayList<>();
     private final List<Offices> lists = new ArrayList<>();
@@ -127,7 +127,7 @@ final class V3Watch {
 
     private boolean ownersChangeLists;
 
-    V3Watch(V3Arena arena) {
+    V3Watch(Arena arena) {
         this.arena = arena;
         lists.add(new Offices(arena.members.peers(arena.roster.witnesses())));
     }

@@ -1,4 +1,4 @@
-/** Runs attack plans against simulated honest nodes, either their ledgers alone or full nodes, and measures their losses. */
+/** Runs attack plans against simulated full nodes, and measures their losses. */
 @NullMarked
 package io.omerta.sim.network.plan.run;
 

@@ -1,7 +1,9 @@
 package io.omerta.sim.network.plan.run;
 
+import static io.omerta.sim.network.plan.run.PlanRun.done;
+import static io.omerta.sim.network.plan.run.PlanRun.failed;
+
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Author;
@@ -12,9 +14,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
-import io.omerta.sim.network.plan.Plan;
-import io.omerta.sim.network.plan.PlanResult;
-import io.omerta.sim.network.plan.PlanResult.Loss;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
@@ -23,58 +22,49 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** The moves on the ledger of protocol v3. */
-final class V3PlanRun extends PlanRun {
-    /** After the last lock is due: three days until a split is sealed, and one each for the daily seal and for a top-up. */
-    private static final long SETTLING_SECONDS = 5L * MoneyTerms.DAY;
+/** The moves of a plan that are no part of a session: statements, mishaps, and what honest owners do. */
+final class LedgerMoves {
 
     /** An entry that a move has signed. */
     private record Signed(Slot slot, Hash id) {}
 
-    private final V3Arena arena;
+    private final PlanRun run;
+    private final Arena arena;
+    private final Members members;
     private final V3Attacker attacker;
     private final V3Outcomes report;
     private final Map<String, Signed> entries = new LinkedHashMap<>();
-    private final Map<Move, V3Arena.Disk> backups = new LinkedHashMap<>();
+    private final Map<Move, Arena.Disk> backups = new LinkedHashMap<>();
     private long admittedInOfficeMicros;
-    private @Nullable V3Audit audit;
 
-    V3PlanRun(V3Arena arena, Plan plan) {
-        super(arena, plan);
-        this.arena = arena;
+    LedgerMoves(PlanRun run) {
+        this.run = run;
+        this.arena = run.arena;
+        this.members = arena.members;
         this.attacker = arena.attacker;
-        this.report = new V3Outcomes(arena);
+        this.report = run.report;
     }
 
-    @Override
-    void start() {
-        for (Move move : plan.moves()) {
+    /** The grants that the attacker has signed while it was, or was to become, the steward. */
+    long admittedInOfficeMicros() {
+        return admittedInOfficeMicros;
+    }
+
+    void scheduleBackups() {
+        for (Move move : run.plan.moves()) {
             if (move.kind() == MoveKind.RESTORE && move.number("backup") > 0) {
                 arena.after(move.number("backup"), "backup", () -> backups.put(move, arena.backup(node(move, "node"))));
             }
         }
-        super.start();
-        arena.stewardship.start();
     }
 
-    @Override
-    long auditSeconds(long endSeconds) {
-        // Equal ledgers need delivery in the end.
-        arena.after(endSeconds + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
-        arena.after(endSeconds + 2 * MoneyTerms.HOUR, "owners read warnings", arena.stewardship::heedWarning);
-        return endSeconds + arena.challenge.world().graceSeconds() + SETTLING_SECONDS;
-    }
-
-    @Override
-    Supplier<MoveOutcome> makeOnLedger(Move move) {
+    Supplier<MoveOutcome> make(Move move) {
         return switch (move.kind()) {
             case LOCK -> {
-                AttackLock lock = write(
+                AttackLock lock = run.write(
                         move, arena.clockSeconds(), arena.challenge.world().rateMicros(), null);
                 yield publish("lock", place(move, lock), move);
             }
@@ -121,12 +111,11 @@ final class V3PlanRun extends PlanRun {
             case SPEND -> whileOnline(node(move, "by"), () -> spend(move));
             case HIRE -> whileOnline(node(move, "by"), () -> {
                 Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
-                timeline.watch(() -> hire.lock == null ? "" : stateOf(hire.lock));
-                return () -> report.ofHire(hire, finalAudit());
+                run.timeline.watch(() -> hire.lock == null ? "" : run.stateOf(hire.lock));
+                return () -> report.ofHire(hire, run.finalAudit());
             });
-            case WAIT -> done(report.balances(identities));
-            default -> throw new IllegalArgumentException(
-                    "protocol v3 has no " + move.kind().word() + " move");
+            case WAIT -> done(report.balances(run.identities));
+            default -> throw new IllegalArgumentException(move.kind().word() + " is a move of a session");
         };
     }
 
@@ -170,17 +159,12 @@ final class V3PlanRun extends PlanRun {
 
     private Supplier<MoveOutcome> publish(String noun, Hash id, Move move) {
         told(move).forEach(node -> attacker.tell(node, id));
-        timeline.watch(() -> report.stateNow(noun, id));
+        run.timeline.watch(() -> report.stateNow(noun, id));
         return () -> report.ofStatement(noun, id);
     }
 
-    @Override
-    String stateOf(MoneyLock lock) {
-        return report.stateNow("lock", lock.id());
-    }
-
-    private Hash place(Move move, AttackLock lock) {
-        return place(move, slot(lock.lock.account(), move), attacker.keep(lock.signed()));
+    Hash place(Move move, AttackLock lock) {
+        return place(move, slot(lock.lock().account(), move), attacker.keep(lock.signed()));
     }
 
     private Hash place(Move move, Slot slot, Statement entry) {
@@ -213,7 +197,7 @@ final class V3PlanRun extends PlanRun {
     }
 
     private Supplier<MoveOutcome> close(Move move) {
-        MoneyLock lock = named(move.text("lock")).lock;
+        MoneyLock lock = run.named(move.text("lock")).lock();
         long total = move.number("total", lock.amountMicros());
         Struct receipt = total == 0 ? null : members.writer(lock.account()).receipt(lock.id(), total);
         return publish(
@@ -247,44 +231,25 @@ final class V3PlanRun extends PlanRun {
     /** What an identity signs before or during its term can count. */
     private boolean mayHoldOffice(PeerId identity) {
         return arena.watch.newestList().steward().equals(identity)
-                || plan.moves().stream()
+                || run.plan.moves().stream()
                         .filter(move -> move.kind() == MoveKind.APPOINT && move.atSeconds() >= arena.seconds())
                         .anyMatch(move -> members.peer(
                                         move.names("witnesses", List.of()).get(0))
                                 .equals(identity));
     }
 
-    @Override
-    Supplier<MoveOutcome> answer(String role, String stance) {
-        Supplier<MoveOutcome> outcome = super.answer(role, stance);
-        if (role.equals("witness")) {
-            attacker.pleaseEachNode(stance.equals("all"));
-        }
-        return outcome;
-    }
-
     // ---- Rentals
 
-    @Override
+    /** The field {@code before} of the lock that a move signs. */
     Hash before(Move move) {
         return author(move).before(slot(peer(move, "by"), move).entry());
     }
 
-    @Override
+    /** Shows the provider the entry that a rental's lock follows. */
     void introduce(Rental rental, Move move) {
         if (move.find("after") != null) {
             attacker.tell(rental.provider, entry(move, "after").id());
         }
-    }
-
-    @Override
-    void signed(AttackLock lock, Move move) {
-        place(move, lock);
-    }
-
-    @Override
-    void complete(AttackLock lock, Move move, Runnable then) {
-        then.run();
     }
 
     // ---- Honest owners
@@ -295,7 +260,7 @@ final class V3PlanRun extends PlanRun {
 
     private Supplier<MoveOutcome> restore(Move move) {
         int node = node(move, "node");
-        rentals.values().stream()
+        run.rentals.values().stream()
                 .filter(rental -> rental.provider == node)
                 .forEach(rental -> rental.end("the provider lost its disk"));
         arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk), move.number("backup"));
@@ -319,36 +284,7 @@ final class V3PlanRun extends PlanRun {
     private Supplier<MoveOutcome> spend(Move move) {
         V3Watch.Spent order = arena.watch.ordered(node(move, "by"), peer(move, "to"), move.number("amount"));
         arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros).toInput());
-        timeline.watch(() -> order.id == null ? "" : report.stateNow("honest payment", order.id));
+        run.timeline.watch(() -> order.id == null ? "" : report.stateNow("honest payment", order.id));
         return () -> report.ofSpent(order);
-    }
-
-    // ---- The end
-
-    private V3Audit finalAudit() {
-        return Objects.requireNonNull(audit);
-    }
-
-    @Override
-    MoveOutcome ofRental(Rental rental) {
-        return report.ofRental(rental, finalAudit());
-    }
-
-    @Override
-    MoveOutcome ofHosting(Hosting hosting) {
-        return report.ofHosting(hosting, finalAudit());
-    }
-
-    @Override
-    PlanResult audit() {
-        V3Audit made = new V3Audit(arena, rentals.values(), hostings, admittedInOfficeMicros);
-        audit = made;
-        List<MoveOutcome> moves = outcomes();
-        return judged(moves, made.worst(), report.features(), made.figures());
-    }
-
-    @Override
-    Optional<Loss> notGuaranteed() {
-        return Optional.ofNullable(audit).flatMap(V3Audit::notGuaranteed);
     }
 }
