@@ -20,5 +20,6 @@
 
   <dependencies>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -63,20 +63,17 @@ final class PastPayments {
 
     private void addPruned(HeldStatements.Held pruned) {
         HeardLock heard = pruned.heard;
-        if (heard != null && heard.confirmed.counts) {
-            add(pruned.lock, heard.confirmed.paidMicros, true);
-        } else {
-            add(pruned.lock, 0, true);
-        }
+        add(pruned.lock, heard != null && heard.confirmed.counts ? heard.confirmed.paidMicros : 0, true);
     }
 
     private void add(Lock lock) {
         HeardLock heard = ledger.books().lock(lock.id());
         if (heard == null) {
+            boolean isOver = lock.keptUntilSeconds() < ledger.books().nowSeconds();
             add(
                     lock,
                     statements.signedMicros(lock),
-                    !statements.closings(lock.id()).isEmpty());
+                    isOver || !statements.closings(lock.id()).isEmpty());
             return;
         }
         long micros = statements.owedMicros(heard);
