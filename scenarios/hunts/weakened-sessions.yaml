@@ -6,9 +6,6 @@ description: |
   Each variant removes one protocol rule, which ordinary runs hardly reveal. "omerta hunt" searches for an exploit with
   one Byzantine node, which alters or withholds messages, reuses genuine statements across sessions, and signs money
   statements under Sybil identities. In the last variant, with all rules, it should find nothing.
-
-  Three variants run protocol v2. On v3 the witnesses make the locks of this network firm before one can be voided,
-  and the ledger itself refuses the receipt of another provider's lock.
 replications: 3
 duration: 3 h
 network: {preset: omerta, nodes: 6, loss: off, overlay: {type: random-regular, degree: 4}}
@@ -29,14 +26,6 @@ variants:
         - transaction: "01@2"
           replace: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead)"
           with: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead) + DURATION(540)"
-  # The fuzzer voids the lock of a long session, which violates bounded-losses.
-  - name: rivals-ignored
-    set:
-      workload.version: 2
-      workload.changes:
-        - transaction: "01@2"
-          replace: "left = IF begins(lock_hash) == NEVER"
-          with: "left = IF lock.amount == 0"
   # The fuzzer overstates its VM's running time, which violates fair-pay.
   - name: any-count-is-believed
     set:
@@ -50,14 +39,4 @@ variants:
         - transaction: "01@2"
           replace: "or count - seen > FORGIVEN(count)"
           with: ""
-  # The fuzzer voids several locks for one provider, which violates bounded-losses.
-  - {name: no-allowance, set: {workload.version: 2, workload.metered.without: [allowance]}}
-  # The fuzzer pays one provider with the receipts for another, which violates bounded-losses.
-  - name: receipts-of-any-lock
-    set:
-      workload.version: 2
-      workload.changes:
-        - transaction: "01@2"
-          replace: "RETURN receipt.lock == lock_hash and receipt.total > total"
-          with: "RETURN receipt.total > total"
   - {name: all-rules}

@@ -27,7 +27,6 @@ final class WorkloadSeam {
     private static final DescribedPredicate<JavaClass> OF_OMERTA = resideInAnyPackage(
                     "io.omerta.protocol..",
                     "io.omerta.sim.network.session..",
-                    "io.omerta.sim.network.payment..",
                     "io.omerta.sim.network.club..",
                     "io.omerta.sim.network.plan..",
                     "io.omerta.sim.network.protocol..",
@@ -42,8 +41,7 @@ final class WorkloadSeam {
                     "MembersSpec",
                     "JobRules",
                     "JobSharing",
-                    "BadProviders",
-                    "NodeGossip"));
+                    "BadProviders"));
 
     private static final DescribedPredicate<JavaClass> GENERAL = resideInAnyPackage(
                     "io.omerta.scenarios.load..",
@@ -54,7 +52,7 @@ final class WorkloadSeam {
             .and(not(OF_OMERTA));
 
     /** Its workloads' types, metrics and keys, and amounts of credits. */
-    private static final Pattern WORDS = Pattern.compile("(sessions|payments|club)(\\.[a-z_.]+)?|[0-9]+ u?cr"
+    private static final Pattern WORDS = Pattern.compile("(sessions|club)(\\.[a-z_.]+)?|[0-9]+ u?cr"
             + "|(?s).*workload\\W+(faulty|locks|metered|changes|without|sessions|session_duration|attack)\\b.*");
 
     /** Names in file formats: the key {@code then.sessions}, the columns of a hunt's table, and the headings of the suite's files. */

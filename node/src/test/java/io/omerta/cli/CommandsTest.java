@@ -224,17 +224,23 @@ class CommandsTest {
     }
 
     @Test
-    void listPutsFrozenScenariosLastAndMarksThemButKeepsTheOrderOfItsJson() throws IOException {
-        Path old = Files.copy(Project.ROOT.resolve("scenarios/version-1/happy-path.yaml"), folder.resolve("a.yaml"));
+    void listPutsTheReferenceStudiesLastButKeepsTheOrderOfItsJson() throws IOException {
+        Path study = SmallScenario.write(
+                folder, "a.yaml", "schema_version: 1\ntitle: Study\neconomy: {type: society, script: baseline}\n");
         String current = gossip(SmallScenario.GOSSIP + "title: Small talk\n");
 
         List<String> lines = output("list", folder.toString()).lines().toList();
+
         assertEquals(
-                List.of("Networks and distributed algorithms:", current + "  Small talk", ""), lines.subList(0, 3));
-        assertTrue(lines.get(3).startsWith("Protocol v1 (frozen"), lines.get(3));
-        assertTrue(lines.get(4).startsWith(old.toString()) && lines.get(4).endsWith(" (frozen)"), lines.get(4));
+                List.of(
+                        "Networks and distributed algorithms:",
+                        current + "  Small talk",
+                        "",
+                        "Reference studies of the prototype:",
+                        study + "  Study"),
+                lines.subList(0, 5));
         assertEquals(
-                List.of(old.toString(), current),
+                List.of(study.toString(), current),
                 json("list", folder.toString(), "--json").findValuesAsText("file"));
     }
 

@@ -45,7 +45,7 @@ class PackageContentsIT {
 
     @Test
     void aRunRecordsTheVersion() throws Exception {
-        run("./omerta", "run", "scenarios/version-1/happy-path.yaml", "--replications", "1");
+        run("./omerta", "run", "scenarios/protocol/happy-path.yaml", "--replications", "1");
 
         assertEquals(
                 VERSION,

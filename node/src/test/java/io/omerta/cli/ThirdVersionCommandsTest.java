@@ -54,15 +54,6 @@ class ThirdVersionCommandsTest {
     }
 
     @Test
-    void aSweepComparesVersions() {
-        String plain =
-                RENTALS.replaceAll("  ledger:.*\n", "") + "sweep: {axes: [{key: workload.version, values: [2, 3]}]}\n";
-        Path file = SmallScenario.write(folder, "plain.yaml", plain);
-
-        omerta(0, "sweep", file.toString(), "--out={}/out", "--no-pictures", "--threads=1");
-    }
-
-    @Test
     void theConsoleAndThePageLeadWithRentalsCompletedAndMoneyPaid() throws IOException {
         String out = omerta(0, "run", scenario(""), "--out={}/out", "--no-pictures");
 

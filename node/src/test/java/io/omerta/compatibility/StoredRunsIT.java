@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
+import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attempt;
 import java.nio.file.Files;
@@ -64,14 +65,7 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "f1a86541, rumour",
-        "656e286f, rumour",
-        "d89fd0c5a, rumour",
-        "d89fd0c5a, rental",
-        "9a313360e, rumour",
-        "9a313360e, rental"
-    })
+    @CsvSource({"f1a86541, rumour", "656e286f, rumour", "d89fd0c5a, rumour", "9a313360e, rumour", "9a313360e, rental"})
     void aRunOfAnUnchangedModelReplays(String release, String name) throws Exception {
         Path stored = copyOf(release);
         assertTrue(omerta(0, "replay", stored + "/" + name).contains("identical: "));
@@ -85,10 +79,15 @@ class StoredRunsIT {
         assertTrue(omerta(0, "replay", copyOf(release) + "/ring").contains("identical: "));
     }
 
-    @Test
-    void theReplayOfAChangedProtocolNamesTheReason() throws Exception {
-        Path stored = copyOf("f1a86541");
-        assertTrue(omerta(4, "replay", stored + "/rental").contains("protocol v2 sessions have changed"));
+    @ParameterizedTest
+    @CsvSource({"f1a86541, rental, 0.2", "656e286f, rental, 0.3", "d89fd0c5a, rental, 0.4", "d89fd0c5a, plan, 0.4"})
+    void aRunOfAnEarlierProtocolNamesItAndItsRelease(String commit, String name, String release) throws Exception {
+        String run = copyOf(commit) + "/" + name;
+        for (String command : List.of("replay", "view")) {
+            String output = omerta(3, command, run);
+            assertTrue(output.contains("release " + release + " (commit " + commit), output);
+            assertTrue(output.contains("ran protocol v2") && output.contains("omerta report"), output);
+        }
     }
 
     @ParameterizedTest
@@ -102,14 +101,7 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "656e286f, rumour",
-        "656e286f, rental",
-        "d89fd0c5a, rumour",
-        "d89fd0c5a, rental",
-        "9a313360e, rumour",
-        "9a313360e, rental"
-    })
+    @CsvSource({"656e286f, rumour", "d89fd0c5a, rumour", "9a313360e, rumour", "9a313360e, rental"})
     void aNewRunKeepsTheTestNamesOfItsJUnitFile(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
 
@@ -134,20 +126,17 @@ class StoredRunsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"656e286f", "d89fd0c5a"})
-    void aBaselineIsCompared(String release) throws Exception {
+    void aBaselineOfTheRemovedSuiteIsReadAndSharesNoAttack(String release) throws Exception {
+        Path baseline = copyOf(release).resolve("baseline.json");
+        assertFalse(AttackRecord.read(baseline).attacks().isEmpty());
         String output = omerta(
-                0,
+                3,
                 "suite",
-                "../scenarios/attacks",
-                "--only",
-                "S2",
-                "--baseline",
-                copyOf(release) + "/baseline.json",
-                "--no-pictures",
-                "--out",
-                folder + "/out");
-
-        assertTrue(output.contains("baseline"), output);
+                "../scenarios/attacks-v3",
+                "--only=L1",
+                "--baseline=" + baseline,
+                "--out=" + folder + "/out");
+        assertTrue(output.contains(baseline.toString()) && output.contains("attack"), output);
     }
 
     @Test
@@ -249,15 +238,10 @@ class StoredRunsIT {
         omerta(0, "run", file.toString(), "--no-pictures", "--out", folder + "/out");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "d89fd0c5a, challenge:unpaid-vm has changed",
-        "9a313360e, repeats its total whether its VM runs; run the scenario again"
-    })
-    void theReplayOfAPlanNamesWhatHasChanged(String release, String reason) throws Exception {
-        String output = omerta(4, "replay", copyOf(release) + "/plan");
-
-        assertTrue(output.contains(reason), output);
+    @Test
+    void theReplayOfAPlanNamesWhatHasChanged() throws Exception {
+        String output = omerta(4, "replay", copyOf("9a313360e") + "/plan");
+        assertTrue(output.contains("repeats its total whether its VM runs; run the scenario again"), output);
     }
 
     @ParameterizedTest

@@ -17,7 +17,6 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.network.session.SessionFounding;
-import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.MembersSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
@@ -69,10 +68,7 @@ public final class ComparedScenario {
                 || !(mesh.workload() instanceof SessionsSpec)) {
             throw new InvalidInputException(file + ": only a sessions workload can be compared with live nodes");
         }
-        if (((SessionsSpec) mesh.workload()).version() != 3) {
-            throw new InvalidInputException(
-                    file + ": live nodes run protocol v3; write schema_version: 3, and leave out workload.version");
-        }
+
         Scenario scenario = ScenarioLoader.load(
                 file, Stream.concat(Stream.of(changes), AS_LIVE.stream()).toList());
         SessionsSpec sessions = (SessionsSpec) scenario.mesh().workload();
@@ -86,7 +82,7 @@ public final class ComparedScenario {
                     file + ": live nodes follow the protocol; leave out faulty nodes and agents");
         } else if (!sessions.protocol().changes().equals(ChangedTransactions.NONE)
                 || !sessions.metered().without().isEmpty()
-                || !ledger(sessions).without().isEmpty()) {
+                || !sessions.ledger().without().isEmpty()) {
             throw new InvalidInputException(
                     file
                             + ": live nodes run the built-in protocol; leave out workload.changes, workload.metered.without and workload.ledger.without");
@@ -104,10 +100,6 @@ public final class ComparedScenario {
                     + ": no session begins within the duration, so there is nothing to compare; let it last longer");
         }
         return compared;
-    }
-
-    private static LedgerSpec ledger(SessionsSpec sessions) {
-        return Objects.requireNonNull(sessions.ledger());
     }
 
     /**
@@ -163,9 +155,9 @@ public final class ComparedScenario {
         isGiven.put("openings_give_way", !sessions.openingsGiveWay());
         isGiven.put("metered.strangers", !metered.strangers().equals(Metered.USUAL.strangers()));
         isGiven.put("metered.laptops", !metered.laptops().equals(Metered.USUAL.laptops()));
-        isGiven.put("metered.companions", metered.companions() != Metered.USUAL.companions());
+
         isGiven.put("metered.away", metered.absence() != null);
-        isGiven.put("metered.from", metered.fromNanos() != 0);
+
         isGiven.put("metered.machines", metered.machines() != null);
         isGiven.put("metered.job", metered.job() != null);
         MembersSpec members = metered.members();
@@ -173,7 +165,7 @@ public final class ComparedScenario {
         isGiven.put("metered.joins", !members.joins().isEmpty());
         isGiven.put("metered.office_hours", !members.officeHours().isEmpty());
         isGiven.put("metered.listed", members.listed() != null);
-        isGiven.put("ledger.backups", !ledger(sessions).backups().isEmpty());
+        isGiven.put("ledger.backups", !sessions.ledger().backups().isEmpty());
         return isGiven.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(key -> "workload." + key.getKey())
@@ -193,8 +185,8 @@ public final class ComparedScenario {
                 simulated.privateKeys(),
                 offices.steward(),
                 offices.witnesses(),
-                sessions.accounts().balanceMicros(),
-                new GracePeriod(LedgerSpec.graceDays(sessions.metered().graceDays())),
+                sessions.balanceMicros(),
+                new GracePeriod(sessions.metered().graceDays()),
                 parameters(sessions.protocol().known()),
                 simulated.timeMillis());
     }
@@ -204,7 +196,7 @@ public final class ComparedScenario {
         long price = sessions.arrivals().hourlyRateMicros();
         double tradedSeconds = 3_600.0 * sessions.metered().dealtMicros() / Math.max(1, price);
         long trustSeconds =
-                (long) Math.min(TRUST_SECONDS_MAX, ledger(sessions).memberTrustNanos() / 1e9 + tradedSeconds);
+                (long) Math.min(TRUST_SECONDS_MAX, sessions.ledger().memberTrustNanos() / 1e9 + tradedSeconds);
         return "{kind: process, pricing: fixed, price: " + Amount.text(price) + ", member_trust: " + trustSeconds
                 + " s}";
     }

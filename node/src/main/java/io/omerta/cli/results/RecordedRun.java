@@ -6,8 +6,8 @@ import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
+import io.omerta.scenarios.builtin.EarlierProtocol;
 import io.omerta.scenarios.builtin.ModelChanges;
-import io.omerta.scenarios.builtin.VersionNote;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Expectation;
@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +59,7 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
         }
         TraceFile.Content recorded = TraceFile.read(directory);
         Path file = directory.resolve("scenario.resolved.yaml");
+        refuseEarlierProtocol(directory);
         // Programs that kept no copies of its files have left them beside the scenario.
         boolean keepsFiles = Files.isDirectory(directory.resolve(RunDirectory.INPUTS));
         Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
@@ -75,6 +77,19 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
                     directory + " is damaged: it has no " + file.getFileName() + "; run the scenario again", e);
         } catch (IOException e) {
             throw new InvalidInputException("cannot read " + file + ": " + FileTrouble.reason(e), e);
+        }
+    }
+
+    /** @throws InvalidInputException if the run is of a protocol that can no longer be simulated */
+    public static void refuseEarlierProtocol(Path directory) {
+        Optional<EarlierProtocol> earlier = EarlierProtocol.of(directory.resolve("scenario.resolved.yaml"));
+        if (earlier.isPresent()) {
+            RunResult result = result(directory);
+            throw new InvalidInputException("cannot run " + directory + " again: "
+                    + earlier.get()
+                            .ranBy(result == null ? "" : result.manifest().commit())
+                    + ", which this release does not have; use that release, or read the stored results with \"omerta report "
+                    + directory + "\"");
         }
     }
 
@@ -120,7 +135,7 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
         if (!scenario.inputs().get(0).sha256().equals(sha256(result.resolvedScenario()))) {
             changes.add("scenario.resolved.yaml in the run's folder has been edited");
         }
-        changes.addAll(VersionNote.sinceRecorded(scenario, result.resolvedScenario()));
+
         changes.addAll(ModelChanges.sinceRecorded(scenario, result));
         BuildInfo then =
                 new BuildInfo("", result.manifest().commit(), result.manifest().dirty());

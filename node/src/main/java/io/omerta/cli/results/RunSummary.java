@@ -22,7 +22,6 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
-import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -77,8 +76,7 @@ public final class RunSummary {
         // What was violated stays violated; what held was not checked to the end.
         String state = interrupted && outcome != Outcome.VIOLATED
                 ? "@|yellow interrupted|@"
-                : result.verdicts().isEmpty()
-                                || (Outputs.of(result).auditIsNoVerdict() && Claim.areOnlyAudits(result.verdicts()))
+                : result.verdicts().isEmpty() || Claim.areOnlyAudits(result.verdicts())
                         ? "done"
                         : VerdictLines.coloured(outcome) + (interrupted ? ", @|yellow interrupted|@" : "");
         int ended = manifest.replicationTraces().size();
@@ -124,7 +122,7 @@ public final class RunSummary {
             if (tables.size() > 1 || !table.id().equals(ReportPage.VARIANTS_TABLE)) {
                 terminal.out().println("  " + table.title());
             }
-            if (table.id().equals(SweepReport.TABLE) && Outputs.of(result).isSelective()) {
+            if (table.id().equals(SweepReport.TABLE)) {
                 points(table);
             } else {
                 TextTable.of(withoutLinks(table, Integer.MAX_VALUE))

@@ -2,16 +2,29 @@ package io.omerta.cli.run;
 
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.builtin.EarlierProtocol;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.shard.FoundParts;
+import io.omerta.scenarios.shard.StoredStudy;
 import io.omerta.scenarios.shard.StudyHeader;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +36,8 @@ import picocli.CommandLine.Parameters;
         description = "Merge the shards of a study. The results are bit-identical to those of one computer.",
         sortOptions = false)
 public final class MergeCommand implements Callable<Integer> {
+    private static final Pattern CHOSEN_VERSION = Pattern.compile("(?:workload\\.|schema_)version=([1-3])\\b");
+
     private final Terminal terminal;
     private final Supplier<CommandLine> programs;
     private final ToIntBiFunction<CommandLine, String[]> execution;
@@ -45,11 +60,59 @@ public final class MergeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         FoundParts parts = FoundParts.read(places);
         parts.requireProgram(ProgramIdentity.of(BuildInfo.ofProcess()));
         parts.requireAll();
-        return report(parts, parts.header());
+        Optional<EarlierProtocol> earlier = earlierProtocol(parts);
+        return earlier.isPresent() ? reportStored(parts, earlier.get()) : report(parts, parts.header());
+    }
+
+    /** Of shards that another program ran. Options of their command may have chosen the present protocol. */
+    private static Optional<EarlierProtocol> earlierProtocol(FoundParts parts) {
+        StudyHeader header = parts.header();
+        if (header.program().equals(ProgramIdentity.of(BuildInfo.ofProcess()))) {
+            return Optional.empty();
+        }
+        Matcher chosen = CHOSEN_VERSION.matcher(String.join(" ", header.command()));
+        if (chosen.find()) {
+            return Optional.of(Integer.parseInt(chosen.group(1)))
+                    .filter(version -> version < 3)
+                    .map(EarlierProtocol::new);
+        }
+        return parts.scenarioFiles().stream()
+                .map(EarlierProtocol::of)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private int reportStored(FoundParts parts, EarlierProtocol earlier) throws IOException {
+        StudyHeader header = parts.header();
+        String reason = "For these shards " + earlier.ranBy(header.program()) + ", which this release does not have";
+        runOptions.warnings().begin(List.of());
+        RunResult result;
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            result = StoredStudy.of(
+                    parts,
+                    runOptions.context(
+                            new RunCommandLine(header.command(), header.asked(), "", List.of()),
+                            new BuildInfo("", header.program(), false),
+                            progress,
+                            UnaryOperator.identity(),
+                            new CancellationToken(),
+                            variant -> ScenarioReplication.UNWATCHED),
+                    reason);
+        }
+        terminal.err().println("note: " + result.description());
+        RunDirectory directory = RunDirectory.prepareMerged(runOptions.out(), header.study(), header.identity())
+                .pictures(runOptions.pictures());
+        try {
+            return runOptions
+                    .finish(terminal, result, directory.finish(result, List.of()))
+                    .code();
+        } finally {
+            directory.discard();
+        }
     }
 
     /** The command of the parts once more, with nothing left to run. */

@@ -16,6 +16,7 @@ import io.omerta.scenarios.suite.SuiteReport;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
+import io.omerta.sim.schema.RemovedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,14 +66,13 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             names = "--only",
             paramLabel = "ID",
             split = ",",
-            description = "Run only these attacks, such as S30,S31, or a whole series, such as P.")
+            description = "Run only these attacks, such as L1,L2, or a whole series, such as M.")
     private List<String> only = new ArrayList<>();
 
     @Option(
             names = "--protocol",
             paramLabel = "FILE",
-            description =
-                    "Run the full-node attacks against this changed .omt file of protocol v2 or v3; may be repeated.")
+            description = "Run the full-node attacks against this changed .omt file ; may be repeated.")
     private List<Path> protocols = new ArrayList<>();
 
     @Option(
@@ -114,8 +114,10 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 overrides(),
                 studyOptions.build());
         if (Files.notExists(path)) {
-            throw new InvalidInputException(
-                    "there is no folder or suite file " + path + "; the built-in attacks are in scenarios/attacks-v3");
+            throw new InvalidInputException("there is no folder or suite file " + path + "; "
+                    + RemovedNames.scenario(path)
+                            .map(RemovedNames.Row::hint)
+                            .orElse("the built-in attacks are in scenarios/attacks-v3"));
         }
         if (!mutate && !mutants.isEmpty()) {
             throw new InvalidInputException("--mutants selects among the mutants of --mutate; add that option");

@@ -32,7 +32,6 @@ import io.omerta.scenarios.sweep.PointTables;
 import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
-import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,9 +111,8 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             }
             SortedMap<Integer, RunResult> points = new TreeMap<>();
             SortedMap<Integer, Path> folders = new TreeMap<>();
-            Outputs outputs = Outputs.of(scenario.schemaVersion());
-            boolean pictures = runOptions.pictures() && !outputs.isSelective();
-            Totals totals = runPoints(sweep, build, pictures, cancellation, (point, number) -> {
+
+            Totals totals = runPoints(sweep, build, false, cancellation, (point, number) -> {
                 points.put(number, point.result());
                 folders.put(number, point.folder());
             });
@@ -125,9 +123,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     scenario, sweep, points, folders, manifest(scenario, List.copyOf(points.values()), totals)));
             List<RunFiles> files =
                     new ArrayList<>(SweepReport.data(scenario, sweep, points).files());
-            if (outputs.joinsPoints()) {
-                files.add(PointTables.of(sweep, folders));
-            }
+            files.add(PointTables.of(sweep, folders));
             return runOptions.finish(terminal, result, directory.finish(result, files));
         } finally {
             directory.discard();

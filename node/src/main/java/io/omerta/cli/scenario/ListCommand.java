@@ -65,7 +65,7 @@ public final class ListCommand implements Callable<Integer> {
         return CliExit.HELD.code();
     }
 
-    /** A folder with one kind of current scenario needs no heading. */
+    /** A folder with one kind of scenario needs no heading. */
     private void printGroups(List<Entry> entries) {
         Map<ScenarioGroup, List<Entry>> groups = new EnumMap<>(ScenarioGroup.class);
         for (Entry entry : entries) {
@@ -73,25 +73,23 @@ public final class ListCommand implements Callable<Integer> {
                     .add(entry);
         }
         groups.forEach((group, members) -> {
-            if (groups.size() == 1 && !group.isFrozen()) {
-                print(members, "");
+            if (groups.size() == 1) {
+                print(members);
                 return;
             }
-            terminal.out()
-                    .println(group.heading()
-                            + (group.isFrozen() ? " (frozen: runs, but is no longer developed):" : ":"));
-            print(members, group.isFrozen() ? " (frozen)" : "");
+            terminal.out().println(group.heading() + ":");
+            print(members);
             terminal.out().println("");
         });
     }
 
-    /** Each line starts with its path and has its own mark, for those who filter the list. */
-    private void print(List<Entry> entries, String mark) {
+    /** Each line starts with its path , for those who filter the list. */
+    private void print(List<Entry> entries) {
         int width =
                 entries.stream().mapToInt(entry -> entry.file().length()).max().orElse(0);
         for (Entry entry : entries) {
             terminal.out()
-                    .println(entry.file() + " ".repeat(width - entry.file().length() + 2) + entry.title() + mark);
+                    .println(entry.file() + " ".repeat(width - entry.file().length() + 2) + entry.title());
         }
     }
 

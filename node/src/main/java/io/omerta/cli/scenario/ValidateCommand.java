@@ -4,7 +4,6 @@ import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.options.SearchedSettings;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.scenarios.builtin.VersionNote;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.execute.HeapEstimate;
@@ -52,7 +51,7 @@ public final class ValidateCommand implements Callable<Integer> {
                                     ? ""
                                     : " of " + scenario.variants().size() + " variants"));
             scenario.notes().facts().forEach((label, text) -> terminal.out().println("  " + label + ": " + text));
-            VersionNote.warnings(scenario).forEach(warning -> terminal.out().println("  " + warning));
+
             HeapEstimate.shortage(scenario).ifPresent(why -> terminal.out().println("  Warning: " + why));
             UnusedSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
         }

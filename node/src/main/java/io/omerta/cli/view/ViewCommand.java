@@ -3,6 +3,7 @@ package io.omerta.cli.view;
 import io.omerta.cli.check.CheckCommand;
 import io.omerta.cli.check.CounterexampleFile;
 import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.results.RecordedRun;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.view.Recording;
@@ -130,6 +131,7 @@ public final class ViewCommand implements Callable<Integer> {
 
     /** A run that was cut off has no traces; its scenario is enough to see what happens in it. */
     private void run(Showing showing) throws Exception {
+        RecordedRun.refuseEarlierProtocol(run);
         Path scenario = run.resolve("scenario.resolved.yaml");
         if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME)) && !SuiteLoader.isSuite(scenario)) {
             terminal.err()

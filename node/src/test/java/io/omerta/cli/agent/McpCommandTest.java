@@ -225,6 +225,7 @@ class McpCommandTest {
                     """
                     schema_version: 1
                     network: {preset: omerta, nodes: 20}
+                    duration: 1 min
                     workload: {type: sessions, until: lock}
                     agents:
                       conversations: {mode: live}

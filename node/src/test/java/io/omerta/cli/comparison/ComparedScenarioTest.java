@@ -159,12 +159,11 @@ class ComparedScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-            3 | '  changes: [{transaction: "00@2", replace: "RIVAL_WAIT = 120", with: "RIVAL_WAIT = 1"}]' | workload.changes
-            3 | '  ledger: {without: [repeat]}'                                                           | workload.ledger.without
-            2 | ''                                                                                      | workload.version
+            '  changes: [{transaction: "00@2", replace: "RIVAL_WAIT = 120", with: "RIVAL_WAIT = 1"}]' | workload.changes
+            '  ledger: {without: [repeat]}'                                                           | workload.ledger.without
             """)
-    void whatLiveNodesWouldNotDoIsRefused(int version, String more, String named) throws IOException {
-        Path file = file(ONE_RENTAL.replace("schema_version: 3", "schema_version: " + version) + more + "\n");
+    void whatLiveNodesWouldNotDoIsRefused(String more, String named) throws IOException {
+        Path file = file(ONE_RENTAL + more + "\n");
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
         assertTrue(String.valueOf(message).matches(".*live nodes.*leave out.*" + named + ".*"), message);

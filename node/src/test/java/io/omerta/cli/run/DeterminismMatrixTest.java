@@ -54,7 +54,7 @@ class DeterminismMatrixTest {
     private static final List<String> SATELLITES = List.of(
             "run", "scenarios/network/geo-satellite.yaml", "--set", "network.nodes=60", "--set", "duration=20 s");
 
-    /** Protocol v2 among full nodes. */
+    /** Sessions among full nodes. */
     private static final List<String> SESSIONS =
             List.of("run", "node/src/test/resources/io/omerta/cli/run/small-sessions.yaml");
 

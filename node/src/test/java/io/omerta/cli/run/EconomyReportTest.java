@@ -151,16 +151,10 @@ class EconomyReportTest {
     }
 
     @Test
-    void seriesBeginWithTheInitialStateAndThoseOfVersionTwoStayAsTheyWere() throws IOException {
+    void seriesBeginWithTheInitialState() throws IOException {
         economy.run("run", SmallEconomy.TEXT, "--no-pictures");
         assertEquals("0.0: 40.0", firstPoint("money-per-member"));
         assertEquals("0.0: 2.0", firstPoint("price-median"));
-
-        economy.run("run", SmallEconomy.TEXT, "--no-pictures", "--set=schema_version=2", "--events");
-        assertTrue(firstPoint("money-per-member").startsWith("1.0: "));
-        assertTrue(firstPoint("groups-trade-no-money").startsWith("1.0: "));
-        assertTrue(economy.lines("events.jsonl.gz").stream().allMatch(line -> line.contains("\"payload\":[")));
-        assertTrue(economy.result().tables().isEmpty());
     }
 
     @Test

@@ -29,8 +29,7 @@ class LimitsOfRunsTest {
             economics/metropolis | economy.money.mint_factor=1e12 | lower economy.money.mint_factor
             economics/metropolis | economy.money={mint_factor: 0, opening_stock: 1e300} | or opening_stock
             commit/commit | workload.parameters.PATIENCE=0 s | make the zero timeout or interval positive
-            version-1/happy-path | workload.parameters.PARTIAL_ATTESTATION_INTERVAL=0 s | time stands still
-            protocol/happy-path | workload.age=19676 d | at most 19675 d
+            protocol/happy-path | workload.parameters.RECEIPT_EVERY=0 s | time stands still
             """)
     void oneMessageNamesTheLimit(String scenario, String changes, String told) {
         List<String> arguments = new ArrayList<>(List.of(

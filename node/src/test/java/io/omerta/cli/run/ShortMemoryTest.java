@@ -55,7 +55,7 @@ class ShortMemoryTest {
     @Test
     void aHuntDoesNotTakeItForAFinding() throws Exception {
         String lives =
-                Project.ROOT.resolve("scenarios/version-1/happy-path.yaml").toString();
+                Project.ROOT.resolve("scenarios/protocol/happy-path.yaml").toString();
 
         String said = said(
                 2,
@@ -65,9 +65,9 @@ class ShortMemoryTest {
                 "--runs",
                 "1",
                 "--set",
-                "network.nodes=1000",
+                "network.nodes=60",
                 "--set",
-                "workload={type: sessions, sessions: 10000, interval: 200 ms, roles: {shuffled_up_to: 1000}, trace: values}");
+                "workload={type: sessions, sessions: 1500, interval: 20 ms, amount: 1 cr, session_duration: 1 h}");
 
         assertTrue(said.contains("a run ran out of memory"), said);
     }

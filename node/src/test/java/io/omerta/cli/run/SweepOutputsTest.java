@@ -1,7 +1,6 @@
 package io.omerta.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.SmallScenario;
@@ -175,18 +174,6 @@ class SweepOutputsTest {
                 "sweep", SmallEconomy.TEXT + "sweep: {axes: [{key: title, values: [a/b, c/d]}]}\n", "--no-pictures");
 
         assertTrue(out.contains("in 2 variants: the ledger holds"), out);
-    }
-
-    @Test
-    void aSweepOfVersionTwoKeepsItsFiles() throws IOException {
-        economy.run("sweep", SWEEP.replace("schema_version: 3", "schema_version: 2"), "--no-pictures");
-
-        RunResult result = economy.result();
-        assertTrue(result.charts().stream().anyMatch(chart -> chart.id().equals("members.members-map")));
-        assertEquals("economy.supply.grant", result.tables().get(0).columns().get(0));
-        assertFalse(Files.exists(economy.latest().resolve("series.csv.gz")));
-        assertTrue(economy.omerta(3, "report", economy.latest().toString(), "--point=0")
-                .contains("schema_version 3"));
     }
 
     private double highest(String id) throws IOException {

@@ -1,15 +1,12 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.WorkloadAdapters;
 import io.omerta.sim.network.club.ClubSpec;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.network.protocol.ProtocolSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,8 +16,7 @@ public final class BuiltInAdapters implements WorkloadAdapters {
     public Optional<Object> of(WorkloadSpec workload) {
         if (workload instanceof SessionsSpec sessions) {
             return Optional.of(new SessionsAdapter(sessions));
-        } else if (workload instanceof PaymentsSpec payments) {
-            return Optional.of(new PaymentsAdapter(payments));
+
         } else if (workload instanceof ClubSpec club) {
             return Optional.of(new ClubAdapter(club));
         } else if (workload instanceof PlanSpec) {
@@ -32,10 +28,5 @@ public final class BuiltInAdapters implements WorkloadAdapters {
     @Override
     public Map<String, String> versions() {
         return Collections.singletonMap(ModelChanges.MANIFEST_KEY, Integer.toString(ModelChanges.revision()));
-    }
-
-    @Override
-    public List<String> badges(Map<String, Scenario> variants) {
-        return VersionNote.of(variants);
     }
 }

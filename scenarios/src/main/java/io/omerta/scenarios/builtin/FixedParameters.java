@@ -8,7 +8,7 @@ import io.omerta.sim.record.WarningId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Parameters of version 2 that restate a rule of the books of money. Those are a program, and do not read the protocol files. */
+/** Parameters that restate a rule of the books of money. Those are a program, and do not read the protocol files. */
 final class FixedParameters {
     /**
      * @param value milliseconds, or a count
@@ -51,7 +51,7 @@ final class FixedParameters {
 
     private FixedParameters() {}
 
-    /** A warning for each that a protocol of version 2 has changed. */
+    /** A warning for each that a protocol has changed. */
     static List<Warning> warnings(SessionProtocol protocol) {
         List<TransactionSpec> transactions = protocol.transactions();
         return ALL.stream()

@@ -5,9 +5,7 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.agents.adversary.Twist;
-import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +25,6 @@ final class MessageLies {
     /** A message with few fields is lied in as often as one with many. */
     private static final int EACH = 60;
 
-    /** The least share of a transaction's messages that a volley is meant to lie in. */
-    private static final double THINNEST = 0.25;
-
     private final Set<String> lies = new LinkedHashSet<>();
     private final Set<String> ofLists = new LinkedHashSet<>();
 
@@ -48,29 +43,11 @@ final class MessageLies {
 
     /** Some are there several times. */
     static List<String> in(List<TransactionSpec> transactions) {
-        List<String> all = new ArrayList<>(Collections.nCopies(EACH, "{type: equivocate}"));
+        List<String> all = new ArrayList<>();
         for (TransactionSpec transaction : transactions) {
             transaction.model().messages().forEach(message -> all.addAll(in(message)));
         }
         return all;
-    }
-
-    /**
-     * Draws lies about one transaction, at most one for each of its messages. Lies that are drawn from all messages seldom hit
-     * a late one, and then another has often ended the session before.
-     */
-    static List<String> volley(List<TransactionSpec> transactions, RandomStream stream) {
-        List<MessageModel> messages =
-                transactions.get(stream.nextInt(transactions.size())).model().messages();
-        double share = THINNEST + stream.nextDouble() * (1 - THINNEST);
-        List<String> volley = new ArrayList<>();
-        for (MessageModel message : messages) {
-            if (stream.nextDouble() < share) {
-                List<String> lies = in(message);
-                volley.add(lies.get(stream.nextInt(lies.size())));
-            }
-        }
-        return volley;
     }
 
     /** Each number that a message states by itself, far too large. Within a statement it would only spoil a signature. */

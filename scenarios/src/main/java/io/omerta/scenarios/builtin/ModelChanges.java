@@ -8,9 +8,7 @@ import io.omerta.sim.network.Contention;
 import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.plan.run.PlanSpec;
-import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.Metric;
@@ -28,66 +26,38 @@ public final class ModelChanges {
     /** The entry among the versions of a manifest. */
     public static final String MANIFEST_KEY = "omerta-models";
 
-    private record Change(Predicate<Scenario> affects, String reason) {
-        static Change ofWorkload(Predicate<WorkloadSpec> affects, String reason) {
-            return ofMesh(scenario -> affects.test(scenario.mesh().workload()), reason);
-        }
-
-        static Change ofMesh(Predicate<Scenario> affects, String reason) {
-            return new Change(scenario -> scenario.subject() instanceof Subject.Mesh && affects.test(scenario), reason);
+    private record Change(int revision, Predicate<Scenario> affects, String reason) {
+        static Change ofMesh(int revision, Predicate<Scenario> affects, String reason) {
+            return new Change(
+                    revision, scenario -> scenario.subject() instanceof Subject.Mesh && affects.test(scenario), reason);
         }
     }
 
-    /** The first is revision 1. Append one whenever the trace of an unchanged scenario changes. */
+    /** Append one whenever the trace of an unchanged scenario changes. The missing numbers were of earlier protocols. */
     private static final List<Change> REVISIONS = List.of(
-            Change.ofWorkload(
-                    workload -> workload instanceof SessionsSpec sessions && !sessions.startsWithHeads(),
-                    "protocol v2 nodes now announce most statements with the next greeting, and simulated ones gossip no"
-                            + " chains; run the scenario again, or set workload.metered.gossip to legacy"),
-            Change.ofWorkload(
-                    workload -> workload instanceof PaymentsSpec payments
-                            && payments.purchases().perDay() > 0,
-                    "honest payments now draw each delay from the statement and the peer, and expire during the run"),
-            Change.ofWorkload(
-                    workload -> workload instanceof SessionsSpec sessions && sessions.version() == 2,
-                    "a consumer now pays only the advance for a VM that it never reached"),
             Change.ofMesh(
+                    4,
                     ModelChanges::hasQueuesOrThrottles,
                     "the link model has changed: queues are served at departure, edges keep to their rate, and crashes, partitions and throttles act on what is queued"),
-            Change.ofWorkload(
-                    workload -> workload instanceof PaymentsSpec
-                            || (workload instanceof ModelledWorkload modelled
-                                    && modelled.type().equals("plan"))
-                            || (workload instanceof SessionsSpec sessions && sessions.version() == 2),
-                    "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"),
-            Change.ofWorkload(
-                    PaymentsSpec.class::isInstance,
-                    "providers and jurors in payments now decide as nodes do, so a proven double spender is refused"),
-            new Change(
-                    scenario -> scenario.subject() instanceof Subject.Economy economy
-                            && economy.study().type().equals("nodes"),
-                    "providers in the node economy now decide as nodes do, so a stranger's request fails once the allowance is used up"),
-            Change.ofWorkload(
-                    workload -> workload instanceof SessionsSpec sessions
-                            && sessions.metered().job() != null,
-                    "simulated jobs now run on the live node's scheduler"),
             Change.ofMesh(
+                    10,
                     ModelChanges::hasQueues,
                     "in queues a message that meets no other now costs one event, and simultaneous arrivals are ordered by their sender"),
             new Change(
+                    11,
                     scenario -> scenario.subject() instanceof Subject.Economy economy
-                            && economy.study().type().equals("nodes")
-                            && scenario.schemaVersion() >= 3,
+                            && economy.study().type().equals("nodes"),
                     "members of the node economy now handle outages, renewals and links as live nodes do"),
-            Change.ofWorkload(
-                    workload -> workload instanceof PlanSpec
-                            || (workload instanceof SessionsSpec sessions && sessions.version() >= 2),
+            Change.ofMesh(
+                    12,
+                    scenario -> scenario.mesh().workload() instanceof PlanSpec
+                            || scenario.mesh().workload() instanceof SessionsSpec,
                     "a provider now tells a consumer that repeats its total whether its VM runs; run the scenario again"));
 
     private ModelChanges() {}
 
     public static int revision() {
-        return REVISIONS.size();
+        return REVISIONS.get(REVISIONS.size() - 1).revision();
     }
 
     /** The corrections of models and of file readers that a recorded run of this scenario predates. */
@@ -111,7 +81,7 @@ public final class ModelChanges {
                     + revision() + "; upgrade omerta");
         }
         return REVISIONS.stream()
-                .skip(Integer.parseInt(recorded))
+                .filter(change -> change.revision() > Integer.parseInt(recorded))
                 .filter(change -> withVariants(scenario).anyMatch(change.affects()))
                 .map(Change::reason)
                 .toList();

@@ -1,9 +1,9 @@
 package io.omerta.scenarios.builtin;
 
+import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.workload.LedgerSpec;
-import io.omerta.sim.network.workload.MembersSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,28 +12,24 @@ import java.util.Map;
 final class MoneyLines {
     private MoneyLines() {}
 
-    static Map<String, String> of(SessionsSpec sessions) {
+    /** The lines of any workload that runs the protocol. */
+    static Map<String, String> ofProtocol() {
         Map<String, String> lines = new LinkedHashMap<>();
-        if (sessions.ledger() != null) {
-            add(sessions, sessions.ledger(), lines);
-        } else if (sessions.isMetered()) {
-            MembersSpec members = sessions.metered().members();
-            NodeSelector listed = members.listed();
-            add(
-                    sessions.metered().graceDays(),
-                    isNobody(members.withWitnesses())
-                            ? "off; workload.metered.with_witnesses turns them on"
-                            : "for the locks of " + nodes(members.withWitnesses()),
-                    listed == null ? "all but strangers and faulty nodes" : nodes(listed),
-                    lines);
-        }
+        lines.put("Protocol", RunSetup.PROTOCOL);
+        return lines;
+    }
+
+    static Map<String, String> of(SessionsSpec sessions) {
+        Map<String, String> lines = ofProtocol();
+        add(sessions, sessions.ledger(), lines);
         return lines;
     }
 
     static Map<String, String> of(ClubSpec club) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        String witnesses = club.isVersion3() ? "1, 4 or 7 members with a grant, the steward first" : "off";
-        add(club.graceDays(), witnesses, club.hasMemberList() ? "signed by the first founder" : "none", lines);
+        Map<String, String> lines = ofProtocol();
+        lines.put("Grace period", club.graceDays() + " d");
+        lines.put("Witnesses", "1, 4 or 7 members with a grant, the steward first");
+        lines.put("Member list", "signed by the first founder");
         return lines;
     }
 
@@ -50,13 +46,7 @@ final class MoneyLines {
                 "Member list",
                 (listed == null ? "all but strangers and faulty nodes" : nodes(listed))
                         + (isNobody(ledger.admitted()) ? "" : ", and those of workload.ledger.admitted"));
-        lines.put("Grace period", LedgerSpec.graceDays(sessions.metered().graceDays()) + " d");
-    }
-
-    private static void add(int graceDays, String witnesses, String listed, Map<String, String> lines) {
-        lines.put("Grace period", graceDays == 0 ? "none" : graceDays + " d");
-        lines.put("Witnesses", graceDays == 0 ? "for all locks, as there is no grace period" : witnesses);
-        lines.put("Member list", listed);
+        lines.put("Grace period", sessions.metered().graceDays() + " d");
     }
 
     private static boolean isNobody(NodeSelector selector) {

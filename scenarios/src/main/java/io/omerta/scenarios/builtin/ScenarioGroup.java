@@ -11,32 +11,22 @@ import org.jspecify.annotations.Nullable;
 
 /** What a scenario is about, in the order in which a newcomer should meet them. */
 public enum ScenarioGroup {
-    MODELS("Networks and distributed algorithms", false),
-    PROTOCOL_FILES("Protocols written in .omt", false),
-    V3("Omerta networks on protocol v3", false),
-    V3_ATTACKS("Attacks on protocol v3", false),
-    ECONOMIES("Economies", false),
-    ECONOMY_ATTACKS("Attacks on economies", false),
-    V2("Protocol v2", true),
-    V2_ECONOMIES("Economies on protocol v2", true),
-    V1("Protocol v1", true),
-    PROTOTYPE_ECONOMIES("The prototype's economies", true);
+    MODELS("Networks and distributed algorithms"),
+    PROTOCOL_FILES("Protocols written in .omt"),
+    OMERTA("Omerta networks"),
+    ATTACKS("Attacks on Omerta networks"),
+    ECONOMIES("Economies"),
+    ECONOMY_ATTACKS("Attacks on economies"),
+    REFERENCE_STUDIES("Reference studies of the prototype");
 
     private final String heading;
-    private final boolean frozen;
 
-    ScenarioGroup(String heading, boolean frozen) {
+    ScenarioGroup(String heading) {
         this.heading = heading;
-        this.frozen = frozen;
     }
 
     public String heading() {
         return heading;
-    }
-
-    /** Whether it runs code that is kept for earlier networks and results, and no longer developed. */
-    public boolean isFrozen() {
-        return frozen;
     }
 
     /**
@@ -58,20 +48,11 @@ public enum ScenarioGroup {
         boolean isAttack = value(keys, "attack") != null;
         YamlNode economy = value(keys, "economy");
         if (economy != null) {
-            if (type(economy).equals("nodes")
-                    && !text(value(keys, "schema_version")).equals("3")) {
-                return V2_ECONOMIES;
-            }
-            return isOfPrototype(type(economy)) ? PROTOTYPE_ECONOMIES : isAttack ? ECONOMY_ATTACKS : ECONOMIES;
+
+            return isOfPrototype(type(economy)) ? REFERENCE_STUDIES : isAttack ? ECONOMY_ATTACKS : ECONOMIES;
         }
-        YamlNode workload = value(keys, "workload");
-        YamlNode given = value(workload, "version");
-        String version = text(given == null ? value(keys, "schema_version") : given);
-        ScenarioGroup v3 = isAttack ? V3_ATTACKS : V3;
-        return switch (type(workload)) {
-            case "sessions" -> version.equals("3") ? v3 : version.equals("2") ? V2 : V1;
-            case "club", "plan" -> version.equals("3") ? v3 : V2;
-            case "payments" -> V2;
+        return switch (type(value(keys, "workload"))) {
+            case "sessions", "club", "plan" -> isAttack ? ATTACKS : OMERTA;
             case "protocol" -> PROTOCOL_FILES;
             default -> MODELS;
         };

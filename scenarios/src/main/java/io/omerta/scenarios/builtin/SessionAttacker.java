@@ -12,19 +12,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Attacks {@code sessions} with one node, and with sessions of its choice. More than one node could outvote a cabal, which no protocol
- * withstands; a scenario that has liars of its own gets no other.
+ * Attacks {@code sessions} with one node, and with sessions of its choice. A scenario that has liars of its own gets no other.
  */
 record SessionAttacker(SessionsSpec spec, Scenario scenario) implements RuleKeys {
     static final String FAULTY = "workload.faulty";
     static final String LOCKS = "workload.locks";
     static final String MEMBERS = "agents.members";
 
-    /**
-     * Money of version 2 is safe as long as news takes less than half an hour: three faults of the network, one after the other, may
-     * not take longer.
-     */
-    private static final FaultBound METERED = new FaultBound(TimeUnit.MINUTES.toNanos(9), "protocol v2");
+    /** A search lasts for hours, and needs time after its faults to see the ledgers agree again. */
+    private static final FaultBound BOUND = new FaultBound(TimeUnit.MINUTES.toNanos(9), "a search of sessions");
 
     @Override
     public Faults faults() {
@@ -33,7 +29,7 @@ record SessionAttacker(SessionsSpec spec, Scenario scenario) implements RuleKeys
 
     @Override
     public Optional<FaultBound> faultBound() {
-        return spec.isMetered() ? Optional.of(METERED) : Optional.empty();
+        return Optional.of(BOUND);
     }
 
     @Override
@@ -59,7 +55,7 @@ record SessionAttacker(SessionsSpec spec, Scenario scenario) implements RuleKeys
 
     @Override
     public PlanVocabulary vocabulary() {
-        return new SessionVocabulary(spec.protocol().version(), new ScenarioParts(scenario));
+        return new SessionVocabulary(new ScenarioParts(scenario));
     }
 
     @Override

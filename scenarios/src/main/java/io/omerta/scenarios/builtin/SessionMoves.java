@@ -1,8 +1,6 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.scenarios.builtin.OwnerMoves.FalseAnswer;
 import io.omerta.scenarios.workload.Moves;
 import io.omerta.scenarios.workload.ScenarioChange;
 import io.omerta.sim.network.session.behaviour.Behaviour;
@@ -19,21 +17,18 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** What the fuzzer tries in {@code sessions}: what the owner of the attacker's node does, what that node says, and which sessions begin. */
+/** What the fuzzer tries in {@code sessions}: how the attacker's node behaves, what it says, and which sessions begin. */
 final class SessionMoves implements Moves {
     private static final int LOCKS = 2;
     private static final int LIES = 6;
     private static final int CARRIED = 3;
-    private static final int MOVES = 2;
     private static final int DRAWN = 200;
 
     /** Lies about money take no rare transitions, so that what is rare alone would lead away from them. */
-    private static final int FRESH_OF_METERED = 3;
+    private static final int FRESH = 3;
 
-    private static final List<String> AMOUNTS = List.of("1 cr", "30 cr", "60 cr", "90 cr", "200 cr");
-
-    /** Of version 2, where several locks of one account have to be covered, and each to pay for more than an hour. */
-    private static final List<String> METERED_AMOUNTS = List.of("1 cr", "15 cr", "15 cr", "25 cr", "60 cr");
+    /** Several locks of one account have to be covered, and each to pay for more than an hour. */
+    private static final List<String> AMOUNTS = List.of("1 cr", "15 cr", "15 cr", "25 cr", "60 cr");
 
     /** Minutes of sessions. An hour's price may be lost by the rules: what takes more has to go on for longer. */
     private static final List<Long> LENGTHS = List.of(80L, 140L);
@@ -58,9 +53,7 @@ final class SessionMoves implements Moves {
     private enum Kind {
         NODE,
         BEHAVIOUR,
-        ANSWER,
         LIE,
-        MOVE,
         LOCK,
         LENGTH,
         AWAY
@@ -69,66 +62,45 @@ final class SessionMoves implements Moves {
     /** @param choices as YAML; "" for nothing */
     private record Setting(Kind kind, List<String> choices) {}
 
-    private final boolean isMetered;
     private final List<String> liars;
-
-    /** What volleys are about: nothing in version 2, whose few messages are lied in often enough without them. */
-    private final List<TransactionSpec> lyingAbout = new ArrayList<>();
-
-    private final List<FalseAnswer> answers;
-    private final List<String> usual;
     private final List<Setting> settings = new ArrayList<>();
 
     /** @param busyNanos until when sessions begin by themselves */
     SessionMoves(SessionsSpec sessions, Context context, long busyNanos) {
-        this.isMetered = sessions.isMetered();
+
         this.liars = context.controlled();
         List<String> nodes = context.nodes();
         RandomStreams streams = context.streams();
         boolean plansOnly = context.plansOnly();
         SessionProtocol protocol = sessions.protocol();
-        // In version 2 an owner has no say in what is paid: what his node sends is all that he can lie with.
-        this.answers = isMetered || plansOnly ? List.of() : OwnerMoves.answers(protocol);
-        this.usual = isMetered ? List.of() : OwnerMoves.usual(protocol);
+        // An owner has no say in what is paid: what its node sends is all that it can lie with.
         if (!liars.isEmpty()) {
             settings.add(new Setting(Kind.NODE, liars));
-            if (!isMetered) {
-                lyingAbout.addAll(protocol.transactions());
-            }
+
             add(
                     Kind.BEHAVIOUR,
-                    Behaviour.ofVersion(protocol.version()).stream()
-                            .map(ChoiceSchema::word)
-                            .toList(),
-                    isMetered ? 1 : 2);
-            if (!answers.isEmpty()) {
-                add(Kind.ANSWER, answers.stream().map(FalseAnswer::step).toList(), 1);
-            }
+                    Behaviour.OF_ANY_NODE.stream().map(ChoiceSchema::word).toList(),
+                    1);
+
             for (int i = 0; i < LIES; i++) {
-                add(Kind.LIE, MessageLies.in(protocol.transactions()), isMetered ? 2 : 0.5);
+                add(Kind.LIE, MessageLies.in(protocol.transactions()), 2);
             }
-            if (isMetered) {
-                add(Kind.LIE, MessageLies.boasts(protocol.transactions()), 1);
-                for (int i = 0; i < CARRIED; i++) {
-                    add(Kind.LIE, MessageLies.carried(protocol.transactions()), 0.5);
-                }
-            }
-            List<String> moves = isMetered || plansOnly ? List.of() : OwnerMoves.in(protocol);
-            for (int i = 0; i < (moves.isEmpty() ? 0 : MOVES); i++) {
-                add(Kind.MOVE, moves, 2);
+            add(Kind.LIE, MessageLies.boasts(protocol.transactions()), 1);
+            for (int i = 0; i < CARRIED; i++) {
+                add(Kind.LIE, MessageLies.carried(protocol.transactions()), 0.5);
             }
         }
         RandomStream times = streams.stream("hunt.locks");
         for (int i = 0; i < LOCKS && !(plansOnly && liars.isEmpty()); i++) {
             List<String> locks = new ArrayList<>();
             for (int drawn = 0; drawn < DRAWN; drawn++) {
-                String some = locks(nodes, busyNanos, liars.isEmpty(), isMetered, times);
+                String some = locks(nodes, busyNanos, liars.isEmpty(), times);
                 locks.add(plansOnly ? some.replaceAll("consumer: [^,]+", "consumer: " + HIS) : some);
             }
             Collections.sort(locks);
-            add(Kind.LOCK, locks, isMetered ? 0.5 : 1);
+            add(Kind.LOCK, locks, 0.5);
         }
-        if (isMetered && !plansOnly) {
+        if (!plansOnly) {
             addLengths(sessions, busyNanos, context.wholeNanos());
             addAbsences(sessions, nodes, streams.stream("hunt.meters"));
         }
@@ -167,7 +139,7 @@ final class SessionMoves implements Moves {
                 meters.add(nodes.get(stream.nextInt(nodes.size())));
             }
             absences.add("{meters: " + meters + ", after: " + (1 + stream.nextInt(10)) + " min, limit: "
-                    + METERED_AMOUNTS.get(stream.nextInt(METERED_AMOUNTS.size())) + "}");
+                    + AMOUNTS.get(stream.nextInt(AMOUNTS.size())) + "}");
         }
         add(Kind.AWAY, absences, 2);
     }
@@ -177,15 +149,13 @@ final class SessionMoves implements Moves {
     }
 
     /** One to three sessions of one consumer at once: funds that are promised twice are promised at the same time. */
-    private static String locks(
-            List<String> nodes, long busyNanos, boolean hasLiars, boolean isMetered, RandomStream stream) {
+    private static String locks(List<String> nodes, long busyNanos, boolean hasLiars, RandomStream stream) {
         String consumer = hasLiars || stream.nextBoolean() ? nodes.get(stream.nextInt(nodes.size())) : HIS;
-        List<String> amounts = isMetered ? METERED_AMOUNTS : AMOUNTS;
-        String amount = amounts.get(stream.nextInt(amounts.size()));
+        String amount = AMOUNTS.get(stream.nextInt(AMOUNTS.size()));
         long atSeconds = (long) (stream.nextDouble() * TimeUnit.NANOSECONDS.toSeconds(busyNanos));
         List<String> locks = new ArrayList<>();
         // What one provider may lose is bounded for all of its sessions together.
-        boolean isOneProvider = isMetered && stream.nextBoolean();
+        boolean isOneProvider = stream.nextBoolean();
         String provider = "";
         for (int count = 1 + stream.nextInt(3); count > 0; count--) {
             if (provider.isEmpty() || !isOneProvider) {
@@ -205,7 +175,7 @@ final class SessionMoves implements Moves {
 
     @Override
     public int freshRuns() {
-        return isMetered ? FRESH_OF_METERED : 0;
+        return FRESH;
     }
 
     @Override
@@ -214,8 +184,7 @@ final class SessionMoves implements Moves {
         String node = "";
         String behaviour = "";
         List<String> lies = new ArrayList<>();
-        List<String> steps = new ArrayList<>();
-        List<String> answered = new ArrayList<>();
+
         for (int i = 0; i < settings.size(); i++) {
             String choice = chosen.get(i);
             if (choice.isEmpty()) {
@@ -225,13 +194,7 @@ final class SessionMoves implements Moves {
                 case NODE -> node = choice;
                 case BEHAVIOUR -> behaviour = choice;
                 case LIE -> lies.add(choice);
-                case MOVE -> steps.add(choice);
-                case ANSWER -> {
-                    steps.add(choice);
-                    answers.stream()
-                            .filter(answer -> answer.step().equals(choice))
-                            .forEach(answer -> answered.add(answer.question()));
-                }
+
                 case AWAY -> changes.add(ScenarioChange.set(ABSENCE, choice));
                 case LENGTH -> {
                     String[] times = choice.split(AND);
@@ -247,36 +210,19 @@ final class SessionMoves implements Moves {
         if (!behaviour.isEmpty()) {
             changes.add(ScenarioChange.add(
                     SessionAttacker.FAULTY, "{nodes: [" + node + "], behaviour: " + behaviour + "}"));
-        } else if (!lies.isEmpty() || !steps.isEmpty()) {
-            changes.add(ScenarioChange.add(SessionAttacker.MEMBERS, agent(node, lies, steps, answered)));
+        } else if (!lies.isEmpty()) {
+            changes.add(ScenarioChange.add(SessionAttacker.MEMBERS, agent(node, lies)));
         }
         return changes;
-    }
-
-    /** One node that lies about one transaction, and nothing else that could keep a session from it. */
-    @Override
-    public List<ScenarioChange> volley(RandomStream stream) {
-        if (lyingAbout.isEmpty()) {
-            return List.of();
-        }
-        String node = liars.get(stream.nextInt(liars.size()));
-        return List.of(ScenarioChange.add(
-                SessionAttacker.MEMBERS, agent(node, MessageLies.volley(lyingAbout, stream), List.of(), List.of())));
     }
 
     private static boolean hasTwoNodes(String lock) {
         return !lock.matches(".*consumer: ([^,]+), provider: \\1,.*");
     }
 
-    private String agent(String node, List<String> lies, List<String> steps, List<String> answered) {
-        String mind = "{type: honest, sessions: 0}";
-        if (!steps.isEmpty()) {
-            List<String> all = new ArrayList<>(steps);
-            all.addAll(usual);
-            mind = "{type: scripted, steps: [" + String.join(", ", all) + "]}";
-        }
-        return "{name: adversary, nodes: [" + node + "], decides: " + mind + ", may: {answers: ["
-                + String.join(", ", answered) + "]}, turns: {count: 0}, fallback: wait, departures: ["
+    private static String agent(String node, List<String> lies) {
+        return "{name: adversary, nodes: [" + node
+                + "], decides: {type: honest, sessions: 0}, may: {answers: []}, turns: {count: 0}, fallback: wait, departures: ["
                 + String.join(", ", lies) + "]}";
     }
 }

@@ -8,16 +8,10 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.NamedFile;
-import io.omerta.sim.schema.text.YamlNode;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** What Omerta's workloads add to the scenario language. */
 public final class SessionRules implements ScenarioRules {
-    @Override
-    public YamlNode withDefaults(YamlNode scenario) {
-        return ProtocolDefaults.written(scenario);
-    }
 
     @Override
     public void check(Fields fields) {
@@ -40,11 +34,6 @@ public final class SessionRules implements ScenarioRules {
                     "no session ever begins",
                     "add \"sessions: 100\", locks or agents, for example");
         }
-    }
-
-    @Override
-    public @Nullable YamlNode revised(YamlNode scenario, Fields read) {
-        return ProtocolDefaults.asRecorded(scenario, read);
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The moves of a plan against {@code sessions}: departures from the protocol, built-in attacks, and sessions of the attacker's node. */
-record SessionVocabulary(int version, ScenarioParts parts) implements PlanVocabulary {
+record SessionVocabulary(ScenarioParts parts) implements PlanVocabulary {
     private static final String TYPE = "type";
     private static final String NODES = "nodes";
     private static final String BEHAVE = "behave";
@@ -36,13 +36,13 @@ record SessionVocabulary(int version, ScenarioParts parts) implements PlanVocabu
 
     @Override
     public String rules() {
-        return version == 3 ? ProtocolRules.V3 : "";
+        return ProtocolRules.V3;
     }
 
     @Override
     public List<MoveType> types() {
         List<MoveType> types = new ArrayList<>();
-        for (String name : List.of("withhold", "delay", "replay", "flood", "alter", "equivocate")) {
+        for (String name : List.of("withhold", "delay", "replay", "flood", "alter")) {
             UnionSchema.Kind<?> kind = Objects.requireNonNull(
                     ScenarioParts.kinds(DepartureSchema.UNION).get(name));
             types.add(new MoveType(
@@ -53,7 +53,7 @@ record SessionVocabulary(int version, ScenarioParts parts) implements PlanVocabu
                     NODES));
         }
         Map<String, Behaviour> behaviours = new LinkedHashMap<>();
-        Behaviour.ofVersion(version).forEach(each -> behaviours.put(ChoiceSchema.word(each), each));
+        Behaviour.OF_ANY_NODE.forEach(each -> behaviours.put(ChoiceSchema.word(each), each));
         types.add(new MoveType(
                 BEHAVE,
                 "The nodes follow a built-in attack.",

@@ -12,7 +12,6 @@ import io.omerta.scenarios.workload.SettingsCheck;
 import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.network.session.SessionWorkload;
-import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Warning;
@@ -55,8 +54,7 @@ record SessionsAdapter(SessionsSpec spec)
 
     @Override
     public boolean isRequired(ReplicationFindings.Check unexercised) {
-        return spec.metered().requiredProperties().contains(unexercised.id())
-                && !unexercised.measured().endsWith(LedgerAudit.ALL_DISPUTED);
+        return spec.metered().requiredProperties().contains(unexercised.id());
     }
 
     @Override

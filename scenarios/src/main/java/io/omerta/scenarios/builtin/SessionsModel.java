@@ -23,11 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One replication of sessions, with the agents that own some of the nodes, and the daily model that is compared with them. */
+/** One replication of sessions, with the agents that own some of the nodes. */
 final class SessionsModel implements ReplicationModel, TrafficCharts {
     private final SessionWorkload sessions;
     private final @Nullable Agents agents;
-    private final @Nullable DailyTwin twin;
 
     SessionsModel(SessionsSpec spec, WorkloadContext context, AgentsSpec owners, AgentServices services) {
         Network network = context.network();
@@ -44,7 +43,6 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
                 streams,
                 agents == null ? OwnerChoice.BUILT_IN : agents,
                 nodesMayRestart);
-        this.twin = spec.daily().compared() ? new DailyTwin(spec, sessions.economy(), network.kernel(), streams) : null;
     }
 
     SessionWorkload sessions() {
@@ -54,9 +52,6 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
     @Override
     public void start() {
         sessions.start();
-        if (twin != null) {
-            twin.start();
-        }
     }
 
     @Override
@@ -85,19 +80,13 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
         if (agents != null) {
             all.addAll(agents.observations());
         }
-        if (twin != null) {
-            all.addAll(twin.observations());
-        }
+
         return all;
     }
 
     @Override
     public List<Panel> panels() {
-        List<Panel> all = new ArrayList<>(sessions.panels());
-        if (twin != null) {
-            all.addAll(twin.panels());
-        }
-        return all;
+        return sessions.panels();
     }
 
     @Override
@@ -119,9 +108,7 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
         if (agents != null) {
             all.addAll(agents.checks());
         }
-        if (twin != null) {
-            all.addAll(twin.checks());
-        }
+
         return all;
     }
 

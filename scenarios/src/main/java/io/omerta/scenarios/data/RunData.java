@@ -83,12 +83,6 @@ public record RunData(List<Group> metrics, String scenario, Map<String, List<Rep
                 : findings.stream().map(ReplicationFindings::trace).toList();
     }
 
-    /** @deprecated the files are written by one thread; use {@link #files()} */
-    @Deprecated
-    public List<RunFiles> files(int threads) {
-        return files();
-    }
-
     /** The files that a run directory has of it. */
     public List<RunFiles> files() {
         List<RunFiles> files = new ArrayList<>();

@@ -9,7 +9,6 @@ import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.model.OwnChecks;
 import io.omerta.scenarios.workload.Attacker;
-import io.omerta.scenarios.workload.ScenarioChange;
 import io.omerta.sim.agents.search.Experiment;
 import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpace.Point;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guided fuzzing of a scenario: tries what {@link HuntSpace} allows until a property is violated, and varies the runs that took rare
- * transitions. If the workload has {@linkplain Moves#volley volleys}, every other run is one. Unless it asks for random faults,
+ * transitions. Unless the workload asks for random faults,
  * most runs come from a {@link SwarmSearch}, or in plans from an {@link AimedSearch}.
  */
 public final class Hunt implements Experiment {
@@ -258,10 +257,7 @@ public final class Hunt implements Experiment {
                 aimed.nextRestart(this::attempt);
             }
         }
-        List<ScenarioChange> volley = isOver() ? List.of() : space.moves().volley(lots);
-        if (!volley.isEmpty()) {
-            attempt(names -> space.with(volley, names));
-        }
+
         return sample(point, player);
     }
 

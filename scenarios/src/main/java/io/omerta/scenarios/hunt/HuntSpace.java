@@ -156,11 +156,4 @@ final class HuntSpace {
         }
         return scenario.with(changes);
     }
-
-    /** The scenario with a {@linkplain Moves#volley volley}, and nothing else. */
-    ScenarioDraft with(List<ScenarioChange> volley, UnaryOperator<String> cast) {
-        return scenario.with(volley.stream()
-                .map(change -> new ScenarioChange(change.key(), cast.apply(change.yaml()), change.appends()))
-                .toList());
-    }
 }

@@ -92,7 +92,7 @@ public final class AttackFolder {
     }
 
     /**
-     * The ids of the attacks that run the protocol files of v2 or v3 and are not retired.
+     * The ids of the attacks that run the protocol files and are not retired.
      *
      * @param only as for {@link #load(Path, List, List)}
      * @throws InvalidInputException if there is none
@@ -111,7 +111,7 @@ public final class AttackFolder {
         }
         if (ids.isEmpty()) {
             throw new InvalidInputException(
-                    folder + " has no attack that runs the protocol files of v2 or v3; try scenarios/attacks-v3");
+                    folder + " has no attack that runs the protocol files; try scenarios/attacks-v3");
         }
         return ids.stream()
                 .filter(id -> only.isEmpty() || only.stream().anyMatch(wanted -> selects(wanted, id)))

@@ -7,14 +7,13 @@ import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.YamlNode;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a suite needs to select an attack, read without loading its scenario.
  *
  * @param id empty if the file has none or cannot be read
- * @param runsFullNodes whether it runs the protocol files of v2 or v3 and is not retired
+ * @param runsFullNodes whether it runs the protocol files and is not retired
  */
 record AttackHeading(String id, boolean runsFullNodes) {
     static AttackHeading of(Path file) {
@@ -27,12 +26,10 @@ record AttackHeading(String id, boolean runsFullNodes) {
             root = null;
         }
         String type = text(root, "workload.type");
-        String version = text(root, "workload.version");
-        boolean isMetered = List.of("2", "3").contains(version.isEmpty() ? text(root, "schema_version") : version);
+
         return new AttackHeading(
                 text(root, "attack.id"),
-                text(root, "attack.retired").isEmpty()
-                        && (type.equals("plan") || (type.equals("sessions") && isMetered)));
+                text(root, "attack.retired").isEmpty() && (type.equals("plan") || type.equals("sessions")));
     }
 
     private static String text(@Nullable YamlNode root, String key) {

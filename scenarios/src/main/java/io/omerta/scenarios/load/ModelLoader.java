@@ -44,13 +44,7 @@ public final class ModelLoader {
         SchemaNode.Bound<T> bound = schema.read(
                 tree,
                 new Reading(
-                        what,
-                        "",
-                        3,
-                        new FilesBeside(Path.of("")),
-                        Extensions.shipped(),
-                        problems,
-                        new Names(problems)));
+                        what, "", new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems)));
         Refusal.ofAny(problems);
         return Objects.requireNonNull(bound).value();
     }

@@ -27,7 +27,7 @@ public final class PresetLoader {
 
     private record Shipped(String text, NetworkPreset preset) {}
 
-    /** By name and version of the scenario's language: reading one takes as long as all else of a scenario. */
+    /** By name: reading one takes as long as all else of a scenario. */
     private static final Map<String, Shipped> SHIPPED = Collections.synchronizedMap(new RecentlyUsed<>(16));
 
     private PresetLoader() {}
@@ -46,7 +46,7 @@ public final class PresetLoader {
     public static NetworkPreset load(String nameOrPath) {
         Problems problems = new Problems();
         Reading reading = new Reading(
-                "preset", "", 1, new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
+                "preset", "", new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
         NetworkPreset preset = load(nameOrPath, Span.whole(Source.argument(nameOrPath)), reading);
         Refusal.ofAny(problems);
         return Objects.requireNonNull(preset);
@@ -57,15 +57,15 @@ public final class PresetLoader {
         if (!PRESETS.shipped().contains(nameOrPath) || reading.extensions() != Extensions.shipped()) {
             return PRESETS.load(nameOrPath, span, reading);
         }
-        String key = nameOrPath + " " + reading.version();
-        Shipped known = SHIPPED.get(key);
+
+        Shipped known = SHIPPED.get(nameOrPath);
         if (known != null) {
             reading.files().used(PRESETS.inputName(nameOrPath), known.text());
             return known.preset();
         }
         NetworkPreset preset = PRESETS.load(nameOrPath, span, reading);
         if (preset != null) {
-            SHIPPED.put(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
+            SHIPPED.put(nameOrPath, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
         }
         return preset;
     }

@@ -270,15 +270,8 @@ public final class ScenarioLoader {
         SchemaNode.Bound<Fields> bound;
         try {
             bound = ScenarioSchema.ROOT.read(
-                    withDefaults(tree),
-                    new Reading(
-                            "scenario",
-                            "",
-                            ScenarioSchema.version(tree),
-                            new FilesBeside(folder, inputs),
-                            extensions,
-                            found,
-                            names));
+                    tree, new Reading("scenario", "", new FilesBeside(folder, inputs), extensions, found, names));
+
         } catch (Extensions.Unusable e) {
             found.add(pluginsOf(tree), String.valueOf(e.getMessage()), "");
             return null;
@@ -291,21 +284,7 @@ public final class ScenarioLoader {
             return null;
         }
         notes.add(bound.value().reading().notes());
-        for (ScenarioRules rules : ScenarioRules.ALL) {
-            YamlNode revised = rules.revised(tree, bound.value());
-            if (revised != null) {
-                return readTree(revised, found);
-            }
-        }
-        return bound;
-    }
-
-    private static YamlNode withDefaults(YamlNode tree) {
-        YamlNode written = tree;
-        for (ScenarioRules rules : ScenarioRules.ALL) {
-            written = rules.withDefaults(written);
-        }
-        return written;
+        return SchemaVersion.present(bound);
     }
 
     private static Span pluginsOf(YamlNode tree) {

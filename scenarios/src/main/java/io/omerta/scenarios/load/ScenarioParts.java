@@ -20,13 +20,13 @@ import java.util.Objects;
 
 /** The faults that a scenario could have, including those of its plug-ins. */
 public final class ScenarioParts {
-    private final int version;
+
     private final Extensions extensions;
 
     public ScenarioParts(Scenario scenario) {
         Problems problems = new Problems();
         YamlNode tree = YamlReader.read(Source.argument(""), scenario.resolvedYaml(), "scenario", problems);
-        this.version = scenario.schemaVersion();
+
         this.extensions = Plugins.of(Objects.requireNonNull(tree), new FilesBeside(scenario.folder()), problems);
         Refusal.ofAny(problems);
     }
@@ -57,7 +57,7 @@ public final class ScenarioParts {
         YamlNode tree = YamlReader.read(Source.file(noun, yaml), yaml, noun, problems);
         SchemaNode.Bound<T> bound = tree == null
                 ? null
-                : schema.read(tree, new Reading(noun, "", version, files, extensions, problems, new Names(problems)));
+                : schema.read(tree, new Reading(noun, "", files, extensions, problems, new Names(problems)));
         Refusal.ofAny(problems);
         return Objects.requireNonNull(bound).value();
     }

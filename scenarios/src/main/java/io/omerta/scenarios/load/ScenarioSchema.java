@@ -90,11 +90,6 @@ public final class ScenarioSchema {
             new ListSchema<>("charts", ChartKinds.UNION, 0, 20),
             "[]",
             "Additional charts of metrics. In a sweep they appear in each point's report.");
-
-    private static final Key<Long> SCHEMA_VERSION = Key.required(
-            "schema_version",
-            new IntegerSchema(1, 3),
-            "Version of the scenario format. With 2, sessions run protocol v2. With 3, sessions, clubs and attack plans run protocol v3.");
     private static final Key<String> NAME = Key.optional(
             NAME_KEY,
             new TextSchema("a name of lower-case letters, digits and '-'", NAME_PATTERN, "gossip-fanout", null),
@@ -226,7 +221,7 @@ public final class ScenarioSchema {
     public static final ObjectSchema<Fields> ROOT = ObjectSchema.of(
                     "a scenario",
                     List.of(
-                            SCHEMA_VERSION,
+                            SchemaVersion.KEY,
                             NAME,
                             TITLE,
                             DESCRIPTION,
@@ -266,16 +261,6 @@ public final class ScenarioSchema {
             .checking(ScenarioSchema::checkVariants);
 
     private ScenarioSchema() {}
-
-    /** The version of the language that a scenario is written in; the first if it does not say. */
-    static int version(YamlNode tree) {
-        YamlNode.Entry entry = tree instanceof YamlNode.Mapping mapping ? mapping.find(SCHEMA_VERSION.name()) : null;
-        return entry != null
-                        && entry.value() instanceof YamlNode.Scalar scalar
-                        && scalar.text().matches("[1-9]")
-                ? Integer.parseInt(scalar.text())
-                : 1;
-    }
 
     private static VariantDraft variant(Fields fields) {
         return new VariantDraft(fields.get(VARIANT_NAME), fields.span(VARIANT_NAME), fields.get(SET));
@@ -428,7 +413,6 @@ public final class ScenarioSchema {
         // A point of a sweep has a name too, but no other is spoken of in its text.
         String loadable = name == null || variants(fields).isEmpty() ? resolvedYaml : Variant.named(resolvedYaml, name);
         return new Scenario(
-                fields.get(SCHEMA_VERSION).intValue(),
                 fields.get(NAME),
                 title == null ? fields.get(NAME) : title,
                 fields.get(DESCRIPTION),

@@ -9,7 +9,6 @@ import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.Fields;
-import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.Names;
@@ -27,11 +26,6 @@ import org.apiguardian.api.API;
 /** Reads suite files. */
 public final class SuiteLoader {
     static final String SUITE_KEY = "suite";
-
-    private static final Key<Long> SCHEMA_VERSION = Key.required(
-            "schema_version",
-            new IntegerSchema(1, 3),
-            "Version of the file format. All mean the same; each listed scenario has its own.");
     private static final Key<String> NAME = Key.required(
             ScenarioSchema.NAME_KEY,
             new TextSchema("a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "all", null),
@@ -46,7 +40,7 @@ public final class SuiteLoader {
             "The scenario files, relative to this one, in the order of running.");
 
     static final ObjectSchema<Fields> ROOT =
-            ObjectSchema.of("a suite", List.of(SCHEMA_VERSION, NAME, TITLE, DESCRIPTION, FILES), fields -> fields);
+            ObjectSchema.of("a suite", List.of(SchemaVersion.KEY, NAME, TITLE, DESCRIPTION, FILES), fields -> fields);
 
     private SuiteLoader() {}
 
@@ -84,7 +78,6 @@ public final class SuiteLoader {
                         new Reading(
                                 "suite",
                                 "",
-                                1,
                                 new FilesBeside(directory),
                                 Extensions.shipped(),
                                 problems,
@@ -99,7 +92,7 @@ public final class SuiteLoader {
                 fields.get(TITLE),
                 fields.get(DESCRIPTION),
                 fields.get(FILES).stream().map(directory::resolve).toList(),
-                bound.resolved().print(),
+                SchemaVersion.present(bound).resolved().print(),
                 new InputFile(file.toString(), text.sha256()));
     }
 

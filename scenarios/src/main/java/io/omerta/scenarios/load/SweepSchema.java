@@ -148,7 +148,7 @@ final class SweepSchema {
             "metrics",
             new ListSchema<>("metrics", ExpectationSchema.METRIC_NAME, 0, 1000),
             "[]",
-            "The metrics to show; empty means all. From schema_version 3, the table and charts have these and the leading metrics.");
+            "The metrics to show; empty means all. The table and charts have these and the leading metrics.");
 
     static final SchemaNode<Draft> DRAFT = ObjectSchema.of(
                     "a sweep",

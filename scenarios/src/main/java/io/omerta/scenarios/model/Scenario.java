@@ -3,7 +3,6 @@ package io.omerta.scenarios.model;
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.schema.InputNotes;
 import io.omerta.sim.study.ChartRecipe;
-import java.nio.file.Path;
 import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scenario with every default filled in and every name resolved. All times are nanoseconds of virtual time.
  *
- * @param schemaVersion version of the scenario language, 1 to 3
  * @param name machine name, also the name of the run's folder
  * @param title one line for people
  * @param description paragraphs for people; may be empty
@@ -38,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public record Scenario(
-        int schemaVersion,
         String name,
         String title,
         String description,
@@ -69,110 +66,6 @@ public record Scenario(
         inputs = List.copyOf(inputs);
     }
 
-    /** Without notes on its input. */
-    public Scenario(
-            int schemaVersion,
-            String name,
-            String title,
-            String description,
-            long seed,
-            int replications,
-            @Nullable Precision precision,
-            double confidence,
-            @Nullable Long durationNanos,
-            long warmUpNanos,
-            QueueKind queue,
-            Subject subject,
-            List<Expectation> expectations,
-            @Nullable Attack attack,
-            List<PublishedFigure> figures,
-            @Nullable Comparison comparison,
-            List<Variant> variants,
-            @Nullable Sweep sweep,
-            @Nullable Swarm swarm,
-            ReportOptions report,
-            String resolvedYaml,
-            List<InputFile> inputs,
-            ScenarioFolder folder) {
-        this(
-                schemaVersion,
-                name,
-                title,
-                description,
-                seed,
-                replications,
-                precision,
-                confidence,
-                durationNanos,
-                warmUpNanos,
-                queue,
-                subject,
-                expectations,
-                attack,
-                figures,
-                comparison,
-                variants,
-                sweep,
-                swarm,
-                report,
-                resolvedYaml,
-                inputs,
-                folder,
-                new InputNotes());
-    }
-
-    /** Of one whose files are found beside the first of its inputs. */
-    public Scenario(
-            int schemaVersion,
-            String name,
-            String title,
-            String description,
-            long seed,
-            int replications,
-            @Nullable Precision precision,
-            double confidence,
-            @Nullable Long durationNanos,
-            long warmUpNanos,
-            QueueKind queue,
-            Subject subject,
-            List<Expectation> expectations,
-            @Nullable Attack attack,
-            List<PublishedFigure> figures,
-            @Nullable Comparison comparison,
-            List<Variant> variants,
-            @Nullable Sweep sweep,
-            @Nullable Swarm swarm,
-            ReportOptions report,
-            String resolvedYaml,
-            List<InputFile> inputs) {
-        this(
-                schemaVersion,
-                name,
-                title,
-                description,
-                seed,
-                replications,
-                precision,
-                confidence,
-                durationNanos,
-                warmUpNanos,
-                queue,
-                subject,
-                expectations,
-                attack,
-                figures,
-                comparison,
-                variants,
-                sweep,
-                swarm,
-                report,
-                resolvedYaml,
-                inputs,
-                inputs.isEmpty()
-                        ? new ScenarioFolder(Path.of(""))
-                        : ScenarioFolder.around(Path.of(inputs.get(0).path())));
-    }
-
     /** The same about something else; its text does not know. */
     public Scenario with(Subject other) {
         return with(other, resolvedYaml, variants, swarm);
@@ -190,7 +83,6 @@ public record Scenario(
 
     private Scenario with(Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
         return new Scenario(
-                schemaVersion,
                 name,
                 title,
                 description,

@@ -109,7 +109,6 @@ public final class AcceptedMutants {
                         new Reading(
                                 "accepted mutants",
                                 "",
-                                1,
                                 new FilesBeside(file.resolveSibling("")),
                                 Extensions.shipped(),
                                 problems,

@@ -77,19 +77,18 @@ record ProtocolSwap(Function<RunningProtocol, TransactionSpec> swap) {
                                 : each)
                         .toList(),
                 protocol.count(),
-                protocol.changes(),
-                protocol.unusedParameters());
+                protocol.changes());
     }
 
     private Challenge in(Challenge challenge) {
         Challenge.Protocol original = challenge.protocol();
-        List<TransactionSpec> known = original.with(challenge.protocolVersion(), challenge.planted());
+        List<TransactionSpec> known = original.with(challenge.planted());
         List<TransactionSpec> swapped = in(new SessionProtocol(known, known.size(), ChangedTransactions.NONE))
                 .known();
         return challenge.withProtocol(new Challenge.Protocol() {
             @Override
-            public List<TransactionSpec> with(int protocolVersion, List<Flaw> planted) {
-                return planted.equals(challenge.planted()) ? swapped : original.with(protocolVersion, planted);
+            public List<TransactionSpec> with(List<Flaw> planted) {
+                return planted.equals(challenge.planted()) ? swapped : original.with(planted);
             }
 
             @Override

@@ -3,16 +3,20 @@ package io.omerta.scenarios.shard;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.FoundReplication;
 import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.sim.study.ReplicationFindings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -117,6 +121,24 @@ public final class FoundParts implements KnownReplications {
             before = argument;
         }
         return command;
+    }
+
+    /** The scenario files as they were when the parts were run; without copies, the file that the command names. */
+    public List<Path> scenarioFiles() {
+        List<Path> kept =
+                StudyFiles.scenarios(parts.get(0).file().toAbsolutePath().resolveSibling(""));
+        return kept.isEmpty() ? List.of(Path.of(fromHere(header().asked()))) : kept;
+    }
+
+    /** The findings of each run in the order of its replications, by the run's stored name. */
+    SortedMap<String, List<ReplicationFindings>> findings() {
+        SortedMap<String, List<ReplicationFindings>> runs = new TreeMap<>();
+        places.keySet().stream()
+                .sorted(Comparator.comparingInt(ReplicationKey::replication))
+                .forEach(key -> runs.computeIfAbsent(key.run(), any -> new ArrayList<>())
+                        .add(Objects.requireNonNull(find(key.run(), key.replication()))
+                                .findings()));
+        return runs;
     }
 
     private String fromHere(String file) {

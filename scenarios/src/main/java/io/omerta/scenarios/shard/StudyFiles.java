@@ -119,4 +119,18 @@ public final class StudyFiles {
             }
         }
     }
+
+    /** The scenario files that are kept beside parts. */
+    static List<Path> scenarios(Path parts) {
+        if (!Files.isDirectory(parts.resolve(FOLDER))) {
+            return List.of();
+        }
+        try (Stream<Path> copies = Files.walk(parts.resolve(FOLDER))) {
+            return copies.filter(file -> file.toString().matches(".*\\.ya?ml"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw InvalidInputException.ofFile("cannot read " + parts.resolve(FOLDER), e);
+        }
+    }
 }

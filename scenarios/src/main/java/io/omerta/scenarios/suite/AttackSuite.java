@@ -73,7 +73,7 @@ public final class AttackSuite {
             tables.add(new Table(
                     "retired",
                     "Retired attacks",
-                    "These do not apply to protocol v2 and were not run; --only runs them.",
+                    "These no longer apply and were not run; --only runs them.",
                     List.of("attack", "reason"),
                     retired.stream()
                             .map(entry -> List.of(

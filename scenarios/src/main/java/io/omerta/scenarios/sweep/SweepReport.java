@@ -22,7 +22,6 @@ import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
-import io.omerta.sim.study.Outputs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,15 +44,12 @@ public final class SweepReport {
     private final Sweep sweep;
     private final SortedMap<Integer, RunResult> points;
 
-    /** Null where the report shows all metrics. */
-    private final @Nullable MainMetrics main;
+    private final MainMetrics main;
 
     private SweepReport(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
         this.sweep = sweep;
         this.points = points;
-        this.main = Outputs.of(scenario.schemaVersion()).isSelective()
-                ? MainMetrics.of(sweep, scenario.report().lead(), points.values())
-                : null;
+        this.main = MainMetrics.of(sweep, scenario.report().lead(), points.values());
     }
 
     /** What a sweep keeps of a point until its end: not the charts, which grow with the length of the run. */
@@ -128,13 +124,11 @@ public final class SweepReport {
 
     private List<Chart> charts(List<String> lead) {
         return new SweepCharts(sweep, List.copyOf(points.values()))
-                .of(
-                        known(main == null ? metrics() : main.charted()).values(),
-                        metric -> main == null || lead.contains(metric.name() + "-map"));
+                .of(known(main.charted()).values(), metric -> lead.contains(metric.name() + "-map"));
     }
 
     private List<String> notes() {
-        return main == null || main.constant().isEmpty()
+        return main.constant().isEmpty()
                 ? List.of()
                 : List.of(
                         "The same at every point, and so without a chart: " + String.join(", ", main.constant()) + ".");
@@ -142,7 +136,7 @@ public final class SweepReport {
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */
     private Highlights highlights(List<String> lead) {
-        List<String> shown = main == null ? metrics() : main.shown();
+        List<String> shown = main.shown();
         List<String> named = Stream.concat(
                         lead.stream().flatMap(name -> shown.stream().filter(metric -> Highlights.names(metric, name))),
                         sweep.metrics().stream())
@@ -159,11 +153,9 @@ public final class SweepReport {
                 .filter(each -> !named.isEmpty() || each.varies())
                 .findFirst()
                 .orElse(candidates.get(0));
-        List<String> first = main == null
-                ? List.of(headline.metric())
-                : Stream.concat(Stream.of(headline.metric()), main.charted().stream())
-                        .distinct()
-                        .toList();
+        List<String> first = Stream.concat(Stream.of(headline.metric()), main.charted().stream())
+                .distinct()
+                .toList();
         return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of(), losses);
     }
 
@@ -171,18 +163,16 @@ public final class SweepReport {
     public static RunData data(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
         SweepReport report = new SweepReport(scenario, sweep, points);
         Set<String> shown = new HashSet<>(report.metrics());
-        if (report.main != null) {
-            shown.addAll(report.main.shown());
-        }
+        shown.addAll(report.main.shown());
         List<Map<String, String>> settings = SettingColumns.ofPoints(sweep.points());
-        boolean isJoined = Outputs.of(scenario.schemaVersion()).joinsPoints();
+
         List<Group> groups = new ArrayList<>();
         for (int i : points.keySet()) {
             groups.add(new Group(
                     scenario.name(),
                     "",
                     Integer.toString(i),
-                    isJoined ? PointTables.apart(settings.get(i), MetricsCsv.COLUMNS) : settings.get(i),
+                    PointTables.apart(settings.get(i), MetricsCsv.COLUMNS),
                     at(points, i).manifest().replicationTraces(),
                     at(points, i).metrics().stream()
                             .filter(metric -> shown.contains(metric.name()))
@@ -262,8 +252,8 @@ public final class SweepReport {
     }
 
     private Table table(Map<Integer, Path> folders) {
-        List<String> metrics = main == null ? metrics() : main.shown();
-        boolean hasLinks = main != null && !folders.isEmpty();
+        List<String> metrics = main.shown();
+        boolean hasLinks = !folders.isEmpty();
         List<String> columns = new ArrayList<>();
         sweep.axes().forEach(axis -> columns.add(axis.key()));
         Map<String, Metric> known = known(metrics);

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.workload;
 
-import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,11 +32,6 @@ public interface Moves {
     /** Runs with fresh draws for each that varies an earlier one. For moves that matter without taking rare transitions. */
     default int freshRuns() {
         return 0;
-    }
-
-    /** Draws an attack that independent choices would seldom add up to. It is run between the others, without faults; empty for none. */
-    default List<ScenarioChange> volley(RandomStream stream) {
-        return List.of();
     }
 
     /**

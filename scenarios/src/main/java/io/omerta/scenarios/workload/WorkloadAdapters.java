@@ -1,6 +1,5 @@
 package io.omerta.scenarios.workload;
 
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +21,4 @@ public interface WorkloadAdapters {
 
     /** Entries for a run's manifest, by which a replay tells that these workloads have changed. */
     Map<String, String> versions();
-
-    /**
-     * Sentences that stand beside the verdict of a run.
-     *
-     * @param variants by name; "" in a run without any
-     */
-    List<String> badges(Map<String, Scenario> variants);
 }

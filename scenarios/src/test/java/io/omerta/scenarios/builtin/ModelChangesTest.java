@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ModelChangesTest {
     private static final String YAML =
             """
-            schema_version: 2
+            schema_version: 3
             name: pair
             replications: 1
             duration: 1 min
@@ -32,8 +32,8 @@ class ModelChangesTest {
 
     @Test
     void anOlderRunIsToldOnlyOfChangesToItsWorkload() {
-        assertTrue(ModelChanges.sinceRevision(scenario, "0").get(0).contains("workload.metered.gossip"));
-        assertEquals(List.of(), ModelChanges.sinceRevision(Runs.scenario(YAML, "workload.version=1"), "0"));
+        assertTrue(ModelChanges.sinceRevision(scenario, "0").get(0).contains("repeats its total"));
+        assertEquals(List.of(), ModelChanges.sinceRevision(Runs.scenario(YAML, "workload={type: ping}"), "0"));
     }
 
     @Test
@@ -46,17 +46,14 @@ class ModelChangesTest {
                     .contains("link model"));
         }
         assertEquals(List.of(), ModelChanges.sinceRevision(Runs.scenario(YAML, pings), "3"));
-        assertTrue(ModelChanges.sinceRevision(scenario, "3").get(0).contains("money rules"));
     }
 
     @Test
-    void theProviderPolicyIsNamedForPaymentsAndTheNodeEconomy() {
-        Scenario payments =
-                Runs.scenario("schema_version: 2\nnetwork: {preset: omerta, nodes: 8}\nworkload: {type: payments}");
+    void theNodeEconomyHasChangesOfItsOwn() {
         Scenario economy = Runs.scenario(
-                "schema_version: 2\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
-        assertTrue(ModelChanges.sinceRevision(payments, "5").get(0).contains("double spender"));
-        assertTrue(ModelChanges.sinceRevision(economy, "0").get(0).contains("allowance"));
+                "schema_version: 3\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
+        assertTrue(ModelChanges.sinceRevision(economy, "10").get(0).contains("node economy"));
+        assertEquals(List.of(), ModelChanges.sinceRevision(economy, "11"));
     }
 
     @Test

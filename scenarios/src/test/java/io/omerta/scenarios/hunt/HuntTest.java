@@ -2,7 +2,6 @@ package io.omerta.scenarios.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,35 +28,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An adversary finds what a missing rule allows, and leaves a small scenario that shows it. */
 class HuntTest {
-    private static final String CABAL =
+    private static final String PREY =
             """
-            schema_version: 1
+            schema_version: 3
             name: prey
-            network: {preset: omerta, nodes: 12, loss: off}
+            network: {preset: omerta, nodes: 6, loss: off}
+            duration: 30 min
             workload:
               type: sessions
-              until: lock
               sessions: 3
               interval: 5 s
               amount: 20 cr
             """;
 
-    /** A quorum of one. */
-    private static final String ANY_QUORUM =
-            "workload.changes=[{transaction: \"00\", replace: \"SIGNERS(result.votes, decision.witnesses, verdict,"
-                    + " HASH(decision)) >= QUORUM(LENGTH(decision.witnesses))\", with: \"SIGNERS(result.votes,"
-                    + " decision.witnesses, verdict, HASH(decision)) >= 1\"}]";
+    /** A provider serves for ten minutes without a receipt. */
+    private static final String UNPAID =
+            "workload.changes=[{transaction: 01@2, replace: 'ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead)',"
+                    + " with: 'ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead) + DURATION(540)'}]";
 
-    /** Nobody who is cut off can get funds back that no settlement frees, whatever the rules are. */
+    /** Nobody who is cut off can rent, whatever the rules are. */
     private static final String CUT_OFF =
-            "faults=[{type: partition, at: 2 s, duration: 2 h, groups: [[node_0, node_1, node_2], others]}]";
+            "faults=[{type: partition, at: 2 s, duration: 2 h, groups: [[node_0], others]}]";
 
     private static final String GOSSIP = "workload={type: gossip, messages: 3}";
 
     private static final int RUNS = 400;
 
     private static Scenario scenario(String... changes) {
-        return ScenarioLoader.loadText("prey.yaml", CABAL, Path.of(""), List.of(changes));
+        return ScenarioLoader.loadText("prey.yaml", PREY, Path.of(""), List.of(changes));
     }
 
     private static Trials trials(int runs) {
@@ -70,11 +68,11 @@ class HuntTest {
 
     @Test
     void inALargeNetworkHeAimsAtThoseWhoTakePart() {
-        Scenario scenario = scenario("network.nodes=1000", ANY_QUORUM);
+        Scenario scenario = scenario("network.nodes=100", "network.overlay={type: random-regular, degree: 4}", UNPAID);
 
         Failing found = Objects.requireNonNull(hunt(scenario, 100).failing());
 
-        assertEquals("authorized-lock", found.violation().id());
+        assertEquals("fair-pay", found.violation().id());
     }
 
     @Test
@@ -142,7 +140,7 @@ class HuntTest {
                 """);
         Scenario restless = ScenarioLoader.loadText(
                 "prey.yaml",
-                CABAL,
+                PREY,
                 folder,
                 List.of(
                         "duration=1 min",
@@ -156,11 +154,11 @@ class HuntTest {
     }
 
     @Test
-    void aMissingQuorumIsFoundAndExplainedInFewSteps(@TempDir Path folder) throws IOException {
-        Failing found = Objects.requireNonNull(hunt(scenario(ANY_QUORUM), RUNS).failing());
+    void aMissingRuleIsFoundAndExplainedInFewSteps(@TempDir Path folder) throws IOException {
+        Failing found = Objects.requireNonNull(hunt(scenario(UNPAID), RUNS).failing());
         Failing least = Minimiser.minimise(found, trials(120), smaller -> {});
 
-        assertEquals("authorized-lock", least.violation().id());
+        assertEquals("fair-pay", least.violation().id());
         assertTrue(FoundScenario.steps(least.draft()) <= 10, () -> least.draft().text());
         assertTrue(least.events() <= found.events());
 
@@ -168,7 +166,7 @@ class HuntTest {
         String trace = FoundScenario.write(least, "prey", file);
         Trial again =
                 Objects.requireNonNull(Trial.of(ScenarioLoader.load(file, List.of()), Long.MAX_VALUE, () -> false));
-        assertNotNull(again.of("authorized-lock"));
+        assertNotNull(again.of("fair-pay"));
         assertEquals(trace, again.trace());
         assertEquals(least.events(), again.events());
     }
@@ -176,70 +174,21 @@ class HuntTest {
     @Test
     void theSameBudgetOfRunsFindsTheSame() {
         assertEquals(
-                Objects.requireNonNull(hunt(scenario(ANY_QUORUM), RUNS).failing())
+                Objects.requireNonNull(hunt(scenario(UNPAID), RUNS).failing())
                         .draft()
                         .text(),
-                Objects.requireNonNull(hunt(scenario(ANY_QUORUM), RUNS).failing())
+                Objects.requireNonNull(hunt(scenario(UNPAID), RUNS).failing())
                         .draft()
                         .text());
     }
 
-    /** It takes one lie of thousands, in a session that nothing has ended before. */
-    @Test
-    void aRuleThatOnlyOneLieShowsIsFoundMissing() {
-        Scenario weakened = ScenarioLoader.load(
-                Path.of("version-1/happy-path.yaml"),
-                List.of(
-                        "network.nodes=12",
-                        "expect=[]",
-                        "workload={type: sessions, until: lock, sessions: 3, interval: 5 s, amount: 20 cr}",
-                        "workload.changes=[{transaction: '00', replace: 'and SIGNED_BY(v, v.witness) ) RETURN LENGTH(DISTINCT(MAP(genuine, v => v.witness)))',"
-                                + " with: 'and SIGNED_BY(v, v.witness) ) RETURN LENGTH(genuine)'}]"));
-
-        Failing found = Objects.requireNonNull(hunt(weakened, 1_500).failing());
-
-        assertEquals("authorized-lock", found.violation().id());
-    }
-
-    /** The control: with its quorum the protocol withstands the same runs. */
+    /** The control: with all its rules the protocol withstands the same runs. */
     @Test
     void nothingIsFoundByTheShippedRules() {
-        Hunt.Result result = hunt(scenario("workload.until=settlement"), 10);
+        Hunt.Result result = hunt(scenario(), 10);
 
         assertNull(result.failing(), () -> String.valueOf(result.failing()));
         assertTrue(result.covered() > 50);
-    }
-
-    /** Whoever writes locks of its own finds what the hour is for, and the scenario tells with which statements. */
-    @Test
-    void aMissingRuleOfMoneyIsFoundInAFewStatements() {
-        Path hunts = Path.of("hunts").toAbsolutePath();
-        Scenario weakened = ScenarioLoader.load(hunts.resolve("weakened-books.yaml"), List.of())
-                .variants()
-                .get(0)
-                .scenario();
-
-        Failing found = Objects.requireNonNull(Hunt.run(weakened, Set.of(), trials(100), (draft, trial, covered) -> {})
-                .failing());
-        Failing least = Minimiser.minimise(found, trials(60), smaller -> {});
-
-        assertTrue(least.draft().length("workload.attack.moves") > 0);
-        assertTrue(FoundScenario.steps(least.draft()) <= 10, () -> least.draft().text());
-    }
-
-    @Test
-    void eachOfTenMissingRulesOfTheBooksIsFoundAndNothingWithAllOfThem() {
-        Path hunts = Path.of("hunts").toAbsolutePath();
-        var variants = ScenarioLoader.load(hunts.resolve("weakened-books.yaml"), List.of())
-                .variants();
-        assertEquals(11, variants.size());
-        for (var variant : variants) {
-            boolean isWhole = variant.name().equals("all-rules");
-            Hunt.Result result =
-                    Hunt.run(variant.scenario(), Set.of(), trials(isWhole ? 50 : 1_500), (draft, trial, covered) -> {});
-            assertEquals(isWhole, result.failing() == null, variant.name());
-            assertEquals(Set.of(), result.anyway(), variant.name());
-        }
     }
 
     private static Scenario weakenedSessions(String variant, String... changes) {
@@ -254,22 +203,9 @@ class HuntTest {
                 .scenario();
     }
 
-    /** The scenario's own sessions are too short for that: an hour's price may be lost. */
-    @Test
-    void aProviderThatIgnoresRivalsIsFoundInLongerSessions() {
-        Failing found = Objects.requireNonNull(
-                hunt(weakenedSessions("rivals-ignored"), RUNS).failing());
-
-        assertEquals("bounded-losses", found.violation().id());
-        assertNotEquals("15 min", found.draft().value("workload.session_duration"));
-    }
-
     /** What a liar does in the two sessions of node 0 with nodes 1 and 2 is harmless with all rules, and not without one. */
     @ParameterizedTest
-    @CsvSource({
-        "receipts-of-any-lock, node_0, 'RECEIPT, CLOSE', receipt, carried, bounded-losses",
-        "any-count-is-believed, node_1, MACHINE_STATE, count, more, fair-pay"
-    })
+    @CsvSource({"any-count-is-believed, node_1, MACHINE_STATE, count, more, fair-pay"})
     void aLieThatTheHunterHasNeedsItsRuleToBeMissing(
             String variant, String liar, String message, String field, String twist, String property) {
         String[] lying = {
@@ -296,10 +232,16 @@ class HuntTest {
 
     @Test
     void whatTheShippedRulesViolateAsWellIsNotOwedToAChange() {
-        Hunt.Result result = hunt(scenario(ANY_QUORUM, CUT_OFF), 2);
+        Hunt.Result result = hunt(
+                scenario(
+                        UNPAID,
+                        CUT_OFF,
+                        "workload.roles.consumers=[node_0]",
+                        "expect=[{id: none-fails, metric: sessions.failed, over: every, at_most: 0}]"),
+                2);
 
         assertNull(result.failing());
-        assertEquals(Set.of("escrow-freed"), result.anyway());
+        assertEquals(Set.of("none-fails"), result.anyway());
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.redteam.ScenarioTarget;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.scenarios.run.RunOutcome;
-import io.omerta.scenarios.run.Runs;
 import io.omerta.scenarios.task.BlindTask;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.ProtocolRules;
@@ -265,12 +264,5 @@ class AgentsOnV3Test {
 
         assertEquals(Outcome.HELD, outcome.result().outcome());
         assertTrue(metric(outcome, "agents.commands") >= 2);
-    }
-
-    @Test
-    void aDepartureOfEarlierWitnessesNeverActsAndSoProvesNothing() {
-        RunOutcome outcome = buyer("decides: {type: honest, sessions: 1}, departures: [{type: equivocate}]");
-
-        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(outcome, "attack.acted").outcome());
     }
 }

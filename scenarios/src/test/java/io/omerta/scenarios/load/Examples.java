@@ -138,11 +138,8 @@ public final class Examples {
               roles:
                 consumers: {fraction: 0.5}
                 providers: [node_1, node_2]
-                witnesses: {region: europe}
-                acquaintances: 12
                 providers_known: 2
               balance: 100 cr
-              age: 90 d
               sessions: 10
               arrivals: periodic
               interval: 2 s
@@ -152,7 +149,7 @@ public final class Examples {
               until: attestation
               session_duration: 5 min
               signer: ed25519
-              parameters: {CANDIDATE_FLOOR: 5, LOCK_EXPIRY: 10 min, CONSENSUS_THRESHOLD: 0.67}
+              parameters: {RETRIES: 3, OFFER_LIFE: 2 min}
               faulty: [{nodes: {count: 1}, behaviour: silent-witness}]
               check_one_in: 4
             """;
@@ -165,7 +162,8 @@ public final class Examples {
             workload:
               type: sessions
               sessions: 1
-              changes: [{transaction: "00", replace: observed_balance - reserved >= amount and, with: ""}]
+              changes: [{transaction: "00@2", replace: lock.amount == offer.amount and, with: ""}]
+            duration: 1 h
             """;
 
     public static final String ECONOMY =
@@ -201,6 +199,7 @@ public final class Examples {
             schema_version: 1
             network: {preset: omerta, nodes: 40}
             workload: {type: sessions}
+            duration: 1 h
             agents:
               members:
                 - name: seller
@@ -211,29 +210,28 @@ public final class Examples {
                   decides:
                     type: scripted
                     steps:
-                      - {do: initiate_lock, at: 5 s, with: {provider: node_1, amount: 5 cr, hourly_rate: 7}, times: 2}
-                      - {do: request_cancel, in_state: 01.Consumer.CONNECTED, with: {reason: CONSUMER_REQUEST}, after: 1 min}
+                      - {do: lock, at: 5 s, with: {provider: node_1, amount: 5 cr, rate_max: 7}, times: 2}
+                      - {do: stop, in_state: 01@2.Consumer.METERED, with: {reason: DONE}, after: 1 min}
                       - {do: answer, asked: is_connected, with: {value: false}}
-                  may: {actions: [initiate_lock, request_cancel], answers: [is_connected], spend_at_most: 20 cr, lock_at_most: 5 cr}
+                  may: {actions: [lock, stop], answers: [is_connected], spend_at_most: 20 cr, lock_at_most: 5 cr}
                   turns: {first: 1 s, every: 2 min, count: 3}
                   thinking_time: 2 s
                   fallback: wait
                   coalition: ring
                   departures:
-                    - {type: withhold, messages: [LOCK_RELEASED], spares_fellows: true}
+                    - {type: withhold, messages: [STOP], spares_fellows: true}
                     - {type: delay, by: 3 s}
                     - {type: replay}
                     - {type: flood, copies: 3}
-                    - {type: forge, messages: [LOCK_FINAL]}
-                    - {type: equivocate}
+                    - {type: forge, messages: [LOCK_MADE]}
                 - name: gambler
                   nodes: [node_2]
                   decides:
                     type: rational
                     options:
-                      - {do: initiate_lock, with: {amount: 1 cr}, belief: 0.5, weight: 3, gain: 2 cr, loss: 1 cr}
-                    successes: [02.Consumer.SETTLED]
-                    failures: [00.Consumer.FAILED]
+                      - {do: lock, with: {amount: 1 cr}, belief: 0.5, weight: 3, gain: 2 cr, loss: 1 cr}
+                    successes: [02@3.Consumer.PAID]
+                    failures: [00@2.Consumer.FAILED]
                 - name: talker
                   nodes: [node_3]
                   decides:
@@ -258,7 +256,7 @@ public final class Examples {
                   nodes: [node_4]
                   decides:
                     type: learning
-                    options: [{do: initiate_lock, with: {provider: node_1, amount: 1 cr}, gain: 2 cr}]
+                    options: [{do: lock, with: {provider: node_1, amount: 1 cr}, gain: 2 cr}]
               conversations: {mode: live, cassette: some.jsonl, origin: synthetic, budget: {calls: 10}}
               search:
                 method: best-response

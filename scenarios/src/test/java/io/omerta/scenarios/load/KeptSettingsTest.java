@@ -145,6 +145,6 @@ class KeptSettingsTest {
 
     @Test
     void aParameterIsNotCutToMilliseconds() {
-        assertRefused("must be a whole number of ms", SESSIONS, "workload.parameters.SYNC_RETRY=1.5 ms");
+        assertRefused("must be a whole number of ms", SESSIONS, "workload.parameters.RETRY=1.5 ms");
     }
 }

@@ -46,8 +46,6 @@ class NetworkKeysIT {
             "blocks: 100, interval: 300 ms",
             "mempool",
             "interval: 5 s, capacity: 10",
-            "payments",
-            "days: 1",
             "plan",
             "challenge: {name: idle, title: Idle, world: {nodes: 11}, means: {accounts: [{name: thief}], moves: [wait]}, bound: {}}",
             "maelstrom",
@@ -115,7 +113,7 @@ class NetworkKeysIT {
     }
 
     private static RunResult run(String workload, List<String> settings) {
-        String duration = Map.of("payments", "10 d", "plan", "4 min").getOrDefault(workload, "40 s");
+        String duration = Map.of("plan", "4 min").getOrDefault(workload, "40 s");
         String text = SCENARIO.replace("40 s", duration) + "workload: {type: " + workload + ", "
                 + WORKLOADS.getOrDefault(workload, "") + "}\n";
         UnaryOperator<String> named = workload.equals("maelstrom") ? NetworkKeysIT::withMaelstromsNames : same -> same;

@@ -36,7 +36,7 @@ class OverriddenSettingsTest {
             workload.session_duration=6 h ! session_duration & metered.lock_duration ! workload.metered.lock_duration=6 h
             workload.metered.lock_duration=5 min ! session_duration & metered.lock_duration ! workload.session_duration=5 min
             workload.session_duration=1 h & workload.hourly_rate=20 cr ! session_duration & amount & hourly_rate ! workload.amount=20 cr
-            workload.metered.grace=1 d ! metered.grace & 7 d ! workload.metered.grace=7 d
+            workload.metered.grace=1 d ! grace period & 7 d ! workload.metered.grace=7 d
             workload.metered={laptops: {count: 2}, office_hours: [{nodes: all}]} ! office_hours & laptops ! workload.metered.office_hours=[{nodes: [node_7]}]
             """)
     void inSessions(String setting, String keys, String remedy) {

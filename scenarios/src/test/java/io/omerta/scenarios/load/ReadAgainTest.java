@@ -24,6 +24,7 @@ class ReadAgainTest {
     private static final String SESSIONS =
             """
             schema_version: 1
+            duration: 1 min
             network: {preset: omerta, nodes: 20}
             workload: {type: sessions, until: lock, sessions: 1}
             """;
@@ -60,11 +61,14 @@ class ReadAgainTest {
 
     private static TransactionSpec escrow(String change) {
         Scenario scenario = ScenarioLoader.loadText("a.yaml", SESSIONS, Path.of(""), List.of(change));
-        return ((SessionsSpec) scenario.mesh().workload()).protocol().escrow();
+        return ((SessionsSpec) scenario.mesh().workload())
+                .protocol()
+                .transactions()
+                .get(0);
     }
 
     private static String with(String text) {
-        return "workload.changes=[{transaction: \"00\", replace: \"message.amount > 0\", with: \"" + text + "\"}]";
+        return "workload.changes=[{transaction: \"00@2\", replace: \"message.amount > 0\", with: \"" + text + "\"}]";
     }
 
     private Scenario own(int seconds, String... changes) throws IOException {
@@ -81,10 +85,10 @@ class ReadAgainTest {
 
     @Test
     void aShippedTransactionIsCompiledOnceForEachChange() {
-        String three = "workload.parameters.WITNESS_COUNT=3";
+        String three = "workload.parameters.RETRIES=3";
 
         assertSame(escrow(three), escrow(three));
-        assertNotSame(escrow(three), escrow("workload.parameters.WITNESS_COUNT=4"));
+        assertNotSame(escrow(three), escrow("workload.parameters.RETRIES=4"));
         assertSame(escrow(with("true")), escrow(with("true")));
         assertNotSame(escrow(with("true")), escrow(with("message.amount > 1")));
     }

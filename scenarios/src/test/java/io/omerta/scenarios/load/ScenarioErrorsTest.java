@@ -158,29 +158,20 @@ class ScenarioErrorsTest {
                         "schema_version: 1\nname: a\neconomy: {type: society, script: baseline, accusations: {verification_rate: 1}}\n",
                         "test.yaml:3:57: error: economy.accusations: rates of verification are probabilities, the largest not"),
                 Arguments.of(
-                        Examples.MINIMAL.replace("gossip", "payments\n  attack: {drawn: many}"),
-                        "test.yaml:7:19: error: workload.attack.drawn must be"),
-                Arguments.of(
-                        Examples.MINIMAL.replace("gossip", "payments\n  stamp: 1001 cr"),
-                        "test.yaml:7:10: error: workload.stamp must be"),
-                Arguments.of(
                         Examples.MINIMAL + ENDLESS_CHURN,
                         "test.yaml:7:9: error: faults[0] never ends, and this workload runs until no events remain"),
                 Arguments.of(
                         Examples.MINIMAL.replace("gossip", "block-propagation") + ENDLESS_CHURN,
                         "test.yaml:7:9: error: faults[0] never ends"),
                 Arguments.of(
-                        Examples.MINIMAL.replace("gossip", "sessions\n  sessions: 1") + ENDLESS_CHURN,
-                        "test.yaml:8:9: error: faults[0] never ends"),
-                Arguments.of(
                         Examples.CHANGED_PROTOCOL.replace("amount and, with", "amounts, with"),
-                        "test.yaml:6:42: error: transaction 00 does not hold this text; protocol/00_escrow_lock"),
+                        "test.yaml:6:44: error: transaction 00@2 does not hold this text; protocol/v2/00_escrow_lock"),
                 Arguments.of(
                         Examples.CHANGED_PROTOCOL.replace("with: \"\"", "with: (("),
-                        "test.yaml:6:91: error: with this, transaction 00 has an error: protocol/00_escrow_lock"),
+                        "test.yaml:6:83: error: with this, transaction 00@2 has an error: protocol/v2/00_escrow_lock"),
                 Arguments.of(
-                        Examples.CHANGED_PROTOCOL.replace("\"00\"", "\"07\""),
-                        "test.yaml:6:27: error: workload.changes[0].transaction must be the id of a transaction that"),
+                        Examples.CHANGED_PROTOCOL.replace("\"00@2\"", "\"07\""),
+                        "test.yaml:6:27: error: unknown value \"07\" for workload.changes[0].transaction"),
                 Arguments.of(
                         Examples.MINIMAL + "  fanout: 600\n",
                         "test.yaml:7:11: error: workload.fanout must be below the number of nodes, 600"),

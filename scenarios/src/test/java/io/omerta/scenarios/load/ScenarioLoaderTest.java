@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.kernel.QueueKind;
@@ -21,6 +22,7 @@ import io.omerta.sim.network.region.DelayLaw;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.Region;
 import io.omerta.sim.network.workload.WorkloadSpec;
+import io.omerta.sim.schema.InputNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,7 +207,6 @@ class ScenarioLoaderTest {
     /** The scenario without what tells its file from another. */
     private static Scenario withoutInputs(Scenario s) {
         return new Scenario(
-                s.schemaVersion(),
                 s.name(),
                 s.title(),
                 s.description(),
@@ -236,7 +237,9 @@ class ScenarioLoaderTest {
                 s.swarm(),
                 s.report(),
                 s.resolvedYaml(),
-                List.of());
+                List.of(),
+                new ScenarioFolder(Path.of("")),
+                new InputNotes());
     }
 
     @Test

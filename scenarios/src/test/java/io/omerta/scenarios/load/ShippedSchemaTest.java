@@ -40,8 +40,8 @@ final class ShippedSchemaTest {
                 .map(file -> DynamicTest.dynamicTest(file.toString(), () -> {
                     String text = Files.readString(file);
                     assertTrue(text.startsWith("# yaml-language-server: $schema=../" + FILE + "\n"));
-                    int version = ScenarioLoader.load(file, List.of()).schemaVersion();
-                    assertTrue(text.contains("\nschema_version: " + version + "\n"));
+                    ScenarioLoader.load(file, List.of());
+                    assertTrue(text.contains("\nschema_version: 3\n"));
                 }));
     }
 }

@@ -1,8 +1,6 @@
 package io.omerta.scenarios.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.v3.ledger.Rule;
@@ -30,15 +28,12 @@ final class ThirdVersionTest {
         return (SessionsSpec) scenario.mesh().workload();
     }
 
-    @Test
-    void sessionsRunTheProtocolOfTheSchemaVersionUnlessTheWorkloadNamesAnother() {
-        assertEquals(3, sessions(Examples.load(SESSIONS)).version());
-        assertEquals(LedgerSpec.USUAL, sessions(Examples.load(SESSIONS)).ledger());
-        assertNull(sessions(Examples.load(SESSIONS, "workload.version=2")).ledger());
-        assertEquals(
-                3,
-                sessions(Examples.load(SESSIONS.replace("version: 3", "version: 2"), "workload.version=3"))
-                        .version());
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void anEarlierVersionOfTheFileIsReadAsThePresentOne(int version) {
+        Scenario earlier = Examples.load(SESSIONS.replace("version: 3", "version: " + version));
+        assertEquals(Examples.load(SESSIONS).resolvedYaml(), earlier.resolvedYaml());
+        assertEquals(LedgerSpec.USUAL, sessions(earlier).ledger());
     }
 
     @Test
@@ -59,33 +54,17 @@ final class ThirdVersionTest {
         assertEquals(sessions(scenario), sessions(Examples.load(scenario.resolvedYaml())));
     }
 
-    @Test
-    void aResolvedScenarioOfVersion2HasNoKeyOfVersion3() {
-        assertFalse(Examples.load(SESSIONS.replace("version: 3", "version: 2"))
-                .resolvedYaml()
-                .contains("ledger"));
-    }
-
-    @Test
-    void otherWorkloadsAreTheSameInVersion3() {
-        String third = Examples.GOSSIP.replace("schema_version: 1", "schema_version: 3");
-        assertEquals(3, Examples.load(third).schemaVersion());
-        assertEquals(
-                Examples.load(Examples.GOSSIP).mesh().workload(),
-                Examples.load(third).mesh().workload());
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    metered.with_witnesses=all         | metered.with_witnesses has no meaning in protocol v3 | workload.ledger.witnesses
-                    metered.witnesses_known_for=1 h    | metered.witnesses_known_for has no meaning           | member list
-                    metered.companions=0               | metered.companions has no meaning                    | no jury
-                    metered.from=10 min                | metered.from has no meaning                          | use version 2
-                    metered.gossip=legacy              | metered.gossip legacy has no meaning                 | no chains
-                    metered.without=[allowance, hour]  | metered.without hour has no meaning                  | workload.ledger.without
+                    metered.with_witnesses=all         | unknown key "with_witnesses"                       | it was removed
+                    metered.witnesses_known_for=1 h    | unknown key "witnesses_known_for"                  | it was removed
+                    metered.companions=0               | unknown key "companions"                           | it was removed
+                    metered.from=10 min                | unknown key "from"                                 | it was removed
+                    metered.gossip=legacy              | unknown key "gossip"                               | it was removed
+                    metered.without=[allowance, hour]  | unknown value "hour"                               | it was removed
                     ledger.witnesses=all               | at most 15 witnesses                                 | {count: 6}
                     ledger.witnesses=[node_0..node_15] | at most 15 witnesses                                 | {count: 6}
                     faulty=[{nodes: all}]              | none is the steward                                  | workload.ledger.steward

@@ -52,7 +52,7 @@ class MutantSampleTest {
 
     @Test
     void aVariantOfAnAttackIsJudgedOnItsOwn() {
-        Scenario attack = ScenarioLoader.load(Path.of("attacks", "p06-unpaid-vm.yaml"), List.of());
+        Scenario attack = ScenarioLoader.load(Path.of("attacks-v3", "l16-unpaid-vm.yaml"), List.of());
         Scenario defended = attack.variants().get(0).scenario();
         Scenario control = attack.variant(
                 Objects.requireNonNull(attack.attack()).controls().get(0).variant());

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CheckedTransactionsTest {
     private static final String SESSIONS =
             """
-            schema_version: 2
+            schema_version: 3
             name: checked
             replications: 1
             duration: 15 min
@@ -26,9 +26,9 @@ class CheckedTransactionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "until=lock, 02@2, OneClosing, CLOSED",
-        "until=attestation, 02@2, OneClosing, CLOSED",
-        "metered.from=1 h, 01, OneAttestation, VM_RUNNING"
+        "until=lock, 02@3, OneClosing, CLOSED",
+        "until=attestation, 02@3, OneClosing, CLOSED",
+        "until=settlement, 01@2, OwedIsSigned, RUNNING"
     })
     void aFalseInvariantIsViolated(String setting, String transaction, String before, String state) {
         String never = "invariant Never \"\" (ALL(Provider, p => p.state != Provider." + state + "))";

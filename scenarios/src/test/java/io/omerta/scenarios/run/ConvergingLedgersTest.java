@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Histories that are hard for protocol v2, run on v3. */
+/** Hard histories of honest members, and double spends, end with equal ledgers. */
 class ConvergingLedgersTest {
     private static final String OFFICE =
             """
@@ -31,10 +30,7 @@ class ConvergingLedgersTest {
             """;
 
     private static RunOutcome run(String name, String... overrides) {
-        return EndOfRunVerdictsIT.run(
-                name,
-                Stream.concat(Stream.of("schema_version=3"), Stream.of(overrides))
-                        .toArray(String[]::new));
+        return EndOfRunVerdictsIT.run(name, overrides);
     }
 
     private static Map<String, Double> converged(RunOutcome run) {
@@ -68,7 +64,7 @@ class ConvergingLedgersTest {
 
     @Test
     void twoMembersThatAreCutOffForDaysAreServedAndPaid() {
-        assertServedAndPaid(6, run("two-cut-off", "workload.metered.grace=7 d"));
+        assertServedAndPaid(6, run("two-cut-off"));
     }
 
     private static void assertServedAndPaid(int rentals, RunOutcome run) {

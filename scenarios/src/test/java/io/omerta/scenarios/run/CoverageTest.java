@@ -12,22 +12,23 @@ import org.junit.jupiter.api.Test;
 class CoverageTest {
     private static final String LOCK =
             """
-            schema_version: 1
+            schema_version: 3
             name: one-lock
             replications: 2
+            duration: 10 min
             network: {preset: omerta, nodes: 14, loss: off}
-            workload: {type: sessions, until: lock, sessions: 1, roles: {acquaintances: 13}}
+            workload: {type: sessions, until: lock, sessions: 1}
             """;
 
-    private static final String SERVED = "AWAITING_FINAL -> SERVICE_PHASE on LOCK_FINAL";
-    private static final String ABANDONED = "AWAITING_RESULT -> ABANDONED on timeout(LOCK_TIMEOUT)";
+    private static final String SERVED = "OFFERED -> WEIGHING on LOCK_MADE";
+    private static final String EXPIRED = "OFFERED -> EXPIRED on timeout(OFFER_LIFE)";
 
     @Test
-    void theWayOfALockIsCoveredAndAbandoningItIsNot() {
+    void theWayOfALockIsCoveredAndItsExpiryIsNot() {
         RunOutcome outcome = Runs.run(Runs.scenario(LOCK));
 
-        assertEquals(2, outcome.coverage().groups().get("00 Provider").get(SERVED));
-        assertTrue(outcome.coverage().missed("00 Provider").contains(ABANDONED));
+        assertEquals(2, outcome.coverage().groups().get("00@2 Provider").get(SERVED));
+        assertTrue(outcome.coverage().missed("00@2 Provider").contains(EXPIRED));
     }
 
     @Test
@@ -49,11 +50,11 @@ class CoverageTest {
                 .orElseThrow();
 
         String provider = table.rows().stream()
-                .filter(row -> row.get(0).equals("00 Provider"))
+                .filter(row -> row.get(0).equals("00@2 Provider"))
                 .map(row -> row.get(3))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(provider.contains(ABANDONED) && !provider.contains(SERVED), provider);
+        assertTrue(provider.contains(EXPIRED) && !provider.contains(SERVED), provider);
     }
 
     @Test
@@ -70,7 +71,7 @@ class CoverageTest {
                   happened:
                     - {id: locked, metric: sessions.locked, over: any, at_least: 1}
                     - {id: settled, metric: sessions.settled, over: any, at_least: 1}
-                  resisted: [{property: one-result}]
+                  resisted: [{property: steps-hold}]
                 """));
 
         assertEquals(List.of("A1 locked"), outcome.coverage().hit(CoverageTable.ATTACKS));

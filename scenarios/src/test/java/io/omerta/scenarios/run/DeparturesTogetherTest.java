@@ -10,28 +10,28 @@ import org.junit.jupiter.api.Test;
 class DeparturesTogetherTest {
     private static final String FOUR_LOCKS =
             """
-            schema_version: 1
+            schema_version: 3
             name: four-locks
             replications: 1
             duration: 30 min
-            network: {preset: omerta, nodes: 14, loss: off}
+            network: {preset: omerta, nodes: 4, loss: off}
             workload: {type: sessions, until: lock, sessions: 0}
             agents:
               members:
                 - name: buyer
                   nodes: [node_0]
-                  may: {answers: [own_funds], %s}
+                  may: {answers: [pays_ahead], %s}
                   departures: [%s]
                   turns: {first: 1 min, every: 2 min, count: 4}
                   decides:
                     type: scripted
                     steps:
-                      - {do: initiate_lock, with: {provider: node_1, amount: 1 cr}, times: 4}
-                      - {do: answer, asked: own_funds, with: {value: 77 cr}, times: 100}
+                      - {do: lock, with: {provider: node_1, amount: 1 cr}, times: 4}
+                      - {do: answer, asked: pays_ahead, with: {value: true}, times: 100}
             """;
     private static final String NAMES = "{type: multiply, identities: 3}";
-    private static final String FLOOD = "{type: flood, copies: 3, messages: [LOCK_INTENT]}";
-    private static final String ALTER = "{type: alter, field: amount, messages: [LOCK_INTENT]}";
+    private static final String FLOOD = "{type: flood, copies: 3, messages: [LOCK_REQUEST]}";
+    private static final String ALTER = "{type: alter, field: amount, messages: [LOCK_REQUEST]}";
 
     private static double seen(String metric, String may, String departures) {
         Map<String, Double> seen = Runs.metrics(Runs.run(Runs.scenario(FOUR_LOCKS.formatted(may, departures))));
@@ -44,7 +44,7 @@ class DeparturesTogetherTest {
 
     @Test
     void locksUnderFurtherNamesAreAuditedToo() {
-        assertEquals(4, seen("agents.unauthorised", "actions: [initiate_topup], enforced: false", NAMES));
+        assertEquals(4, seen("agents.unauthorised", "actions: [stop], enforced: false", NAMES));
     }
 
     @Test
@@ -59,11 +59,13 @@ class DeparturesTogetherTest {
         assertEquals(messages, seen("agents.departures", ALTER));
         assertEquals(
                 messages,
-                seen("agents.departures", ALTER + ", " + FLOOD + ", {type: delay, by: 1 ms, messages: [LOCK_INTENT]}"));
+                seen(
+                        "agents.departures",
+                        ALTER + ", " + FLOOD + ", {type: delay, by: 1 ms, messages: [LOCK_REQUEST]}"));
     }
 
     @Test
     void eachNameSignsItsOwnLies() {
-        assertEquals(seen("sessions.refused", NAMES), seen("sessions.refused", NAMES + ", " + ALTER));
+        assertEquals(seen("sessions.faulty.locks", NAMES), seen("sessions.faulty.locks", NAMES + ", " + ALTER));
     }
 }

@@ -38,7 +38,7 @@ class DrawnClubsIT {
     void clubsSurviveExpulsionsHandoversAndAStewardThatLeaves() {
         RunOutcome run = Runs.run(ScenarioLoader.load(
                 Path.of("network/club-stewards.yaml"),
-                List.of("schema_version=2", "workload.departure=0.4", "workload.days=5", "seed=100")));
+                List.of("workload.departure=0.4", "workload.days=5", "seed=100")));
         Map<String, Double> means = Runs.metrics(run);
 
         run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
@@ -51,34 +51,20 @@ class DrawnClubsIT {
     private static RunOutcome club(String scenario, long seed, String... overrides) {
         return Runs.run(ScenarioLoader.load(
                 Path.of("network", scenario + ".yaml"),
-                Stream.concat(Stream.of("schema_version=2", "seed=" + seed, "replications=1"), Stream.of(overrides))
+                Stream.concat(Stream.of("seed=" + seed, "replications=1"), Stream.of(overrides))
                         .toList()));
     }
 
+    /** Members that were apart for weeks, restored providers, and members whose only neighbour is absent or not yet admitted. */
     @ParameterizedTest
     @CsvSource({
-        "club-stewards, 2236981112016333404, 0",
-        "clubs, 1287197702827023253, 1.85",
-        "clubs, -8469794182251427775, 10.88"
+        "club-stewards, 2236981112016333404",
+        "club-stewards, -5443969339360844450",
+        "clubs, -5164710906209090631",
+        "clubs, 8899135385289516444"
     })
-    void membersThatWereApartForWeeksCanSpendTheirMoney(String scenario, long seed, double excusedCredits) {
-        Map<String, Double> metrics = Runs.metrics(club(scenario, seed));
-
-        assertEquals(1, metrics.get("club.good"));
-        assertTrue(metrics.get("not_guaranteed.beyond_grace") <= excusedCredits, metrics::toString);
-    }
-
-    @Test
-    void aRestoredProviderDoesNotOutbidAClosingThatOnlyAnAbsentMemberHas() {
-        assertEquals(1, Runs.metrics(club("clubs", -5164710906209090631L)).get("club.good"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 1", "false, 0"})
-    void aMemberWhoseOnlyNeighbourWasNeverAdmittedNeedsItsOwner(boolean intervenes, double good) {
-        RunOutcome run = club("club-stewards", -5443969339360844450L, "workload.owners_intervene=" + intervenes);
-
-        assertEquals(good, Runs.metrics(run).get("club.good"));
+    void hardClubsAreGood(String scenario, long seed) {
+        assertEquals(1, Runs.metrics(club(scenario, seed)).get("club.good"));
     }
 
     @ParameterizedTest
@@ -97,10 +83,16 @@ class DrawnClubsIT {
     }
 
     @Test
-    void withoutAMemberListAClubIsBadAndHasAReplayCommand() {
-        RunOutcome run = run("seed=16", "replications=1", "workload.member_list=false");
+    void aClubThatStaysSplitIsBadAndHasAReplayCommand() {
+        RunOutcome run = run(
+                "seed=16",
+                "replications=1",
+                "network.nodes=2",
+                "workload.fewest_members=2",
+                "workload.departure=0",
+                "faults=[{type: partition, at: 2 d, groups: [[node_0], [node_1]]}]");
 
-        for (String property : List.of("ledgers-agree", "earnings-confirmed", "balances-spendable")) {
+        for (String property : List.of("ledgers-agree", "balances-spendable")) {
             assertEquals(Outcome.VIOLATED, Runs.verdict(run, property).outcome(), property);
         }
         assertEquals(0, Runs.metrics(run).get("club.good"));
@@ -115,7 +107,7 @@ class DrawnClubsIT {
     void aRunThatEndsBeforeTheAuditIsInconclusiveAndRepeatable() {
         RunOutcome run = run("replications=1", "duration=2 d");
 
-        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(run, "nobody-convicted").outcome());
+        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(run, "ledgers-agree").outcome());
         assertEquals(
                 run.traces().get(0).trace(),
                 run("replications=1", "duration=2 d").traces().get(0).trace());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small networks with ordinary hours get paid, and the verdicts describe how a run ends. */
 class EndOfRunVerdictsIT {
-    private static final String NO_LIST = "workload.metered.listed={fraction: 0}";
 
     static RunOutcome run(String name, String... overrides) {
         return Runs.run(ScenarioLoader.load(
@@ -49,73 +47,34 @@ class EndOfRunVerdictsIT {
     }
 
     @Test
-    void twoMembersCutOffBeyondTheGracePeriodEndWithTheOthersLedger() {
-        assertEquals(0, held(run("two-cut-off")).get("books.differing"));
-    }
-
-    @Test
     void listedMembersTradeOnWhenTheFounderHasLeft() {
         assertEquals(100, held(run("founder-leaves", "duration=9 d")).get("books.confirmed"));
     }
 
     @Test
-    void checksOfTheFirstDayDoNotMakeAPropertyHold() {
-        RunOutcome run =
-                run("founder-leaves", "duration=2 d", NO_LIST, "workload.metered.required_properties+=bounded-losses");
-
-        assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "node_1 has no trusted or listed neighbour");
-        assertVerdict(run, "bounded-losses", Outcome.INCONCLUSIVE, "1 unconfirmed payment was not judged");
-    }
-
-    @Test
-    void aPropertyThatIsNotRequiredAndCannotJudgeTheEndIsOmittedWithAWarning() {
-        RunOutcome run = run("founder-leaves", "duration=2 d", NO_LIST, "workload.metered.required_properties=[]");
-
-        assertTrue(run.result().verdicts().stream()
-                .noneMatch(verdict -> verdict.id().matches("books-converge|bounded-losses")));
-        assertTrue(run.result().warnings().toString().contains("bounded-losses has no verdict"));
-    }
-
-    @Test
     void aRequiredPropertyMustBeJudgedInEveryReplication() {
-        String[] someWithWrongClocks = {
-            "duration=7 h", "workload.sessions=0", "replications=6", "swarm={omit: [faults]}"
-        };
-        RunOutcome run = run("founder-clock", someWithWrongClocks);
-
-        assertEquals(0, Runs.metrics(run).get("books.lost"), "some replication is judged");
-        assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "the clock of node_0");
-    }
-
-    @Test
-    void balancesFromAJuryConfirmPaymentsWhoseLocksAreForgotten() {
-        Map<String, Double> metrics = held(run("three-week-holiday"));
-
-        assertEquals(0, metrics.get("books.unpaid"));
-        assertEquals(100, metrics.get("books.confirmed"));
-    }
-
-    @Test
-    void aSplitIsReportedWithItsAmountAndTheAccountsLeftOut() {
-        RunOutcome run = run("split-for-good", "duration=4 d");
-
-        assertTrue(Runs.verdict(run, "books-converge").measured().contains("disputed"));
-        assertVerdict(run, "bounded-losses", Outcome.HELD, "not guaranteed: ");
-        assertEquals(80, Runs.metrics(run).get("books.not_guaranteed"), 0.2);
-        assertTrue(run.result().warnings().toString().contains("spent twice in a partition"));
+        RunOutcome run = run(
+                "founder-clock",
+                "duration=7 h",
+                "replications=6",
+                "expect=[]",
+                "faults=[{type: partition, at: 1 min, groups: [[node_0], others]}]",
+                "swarm={omit: [faults]}",
+                "workload.metered.required_properties=[books-converge]");
+        assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "");
         assertEquals(
-                Set.of("", "the account cannot spend so much; some of its income is disputed"),
-                Set.copyOf(SessionReasonsTest.reasons(run)));
-        assertTrue(run.result()
-                .highlights()
-                .stretches()
-                .contains(new Highlights.Stretch("double spend", 9 * 3_600, 9 * 3_600)));
+                Set.of(true, false),
+                run.data().findings().get("").stream()
+                        .flatMap(found -> found.checks().stream())
+                        .filter(check -> check.id().equals("books-converge"))
+                        .map(check -> check.exercised())
+                        .collect(Collectors.toSet()));
     }
 
     @ParameterizedTest
     @CsvSource({"split-for-good, 410", "split-covered, 570"})
-    void onVersion3ASplitEndsWithEqualLedgersAndOnePayeePaid(String name, double paid) {
-        Map<String, Double> metrics = held(run(name, "schema_version=3"));
+    void aSplitEndsWithEqualLedgersAndOnePayeePaid(String name, double paid) {
+        Map<String, Double> metrics = held(run(name));
 
         assertEquals(1, metrics.get("books.contested_slots"));
         assertEquals(0, metrics.get("books.differing"));
@@ -124,30 +83,5 @@ class EndOfRunVerdictsIT {
         assertEquals(0, metrics.get("books.not_firm"));
         assertEquals(100 * (1 - 80 / paid), metrics.get("books.firm"), 0.1);
         assertEquals(paid, metrics.get("money.paid"), 0.2);
-    }
-
-    @Test
-    void coveringTheVictimsOfASplitConfirmsAllHonestEarningsAndCreatesNoMoney() {
-        Map<String, Double> metrics = Runs.metrics(run("split-covered", "workload.metered.founders=all"));
-
-        assertEquals(100, metrics.get("books.confirmed"));
-        assertEquals(0, metrics.get("books.excess"));
-    }
-
-    @Test
-    void aSlowClockThatTakesOthersOfflineIsNamed() {
-        assertVerdict(
-                run("founder-clock", "duration=4 h", "faults[0].offset=-5 min"),
-                "bounded-losses",
-                Outcome.INCONCLUSIVE,
-                "the clock of node_0 is 300 s slow");
-    }
-
-    @Test
-    void aWrongClockIsNamed() {
-        RunOutcome run = run("founder-clock", "duration=4 h");
-
-        assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "the clock of node_0 is 90 s fast");
-        assertEquals(Set.of("the clock of node_0 is 90 s fast"), Set.copyOf(SessionReasonsTest.reasons(run)));
     }
 }

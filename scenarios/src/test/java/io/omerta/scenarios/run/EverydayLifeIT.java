@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EverydayLifeIT {
     private static final String ONE_RENTAL =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             duration: 5 h
             network: {preset: omerta, nodes: 4, loss: off, overlay: {type: complete}}
@@ -30,7 +30,6 @@ class EverydayLifeIT {
               trace: values
               locks: [{at: 30 min, consumer: node_0, provider: node_1, amount: 3 cr}]
             """;
-    private static final String NO_GRACE = "workload.metered.grace=0 d";
 
     private static RunOutcome run(String... settings) {
         return Runs.run(Runs.scenario(ONE_RENTAL, settings));
@@ -73,17 +72,6 @@ class EverydayLifeIT {
     }
 
     @Test
-    void withoutGraceTheyAreLostAndBothPropertiesSaySo() {
-        RunOutcome run = run("duration=18 h", "faults=[{type: crash, at: 1 h, duration: 13 h, nodes: all}]", NO_GRACE);
-
-        assertOutcome(Outcome.VIOLATED, run, "bounded-losses");
-        assertOutcome(Outcome.VIOLATED, run, "books-converge");
-        assertTrue(Runs.verdict(run, "books-converge").measured().contains("outlasted the grace period of 0 d"));
-        assertEquals(2, metric(run, "books.lost"), 0.01);
-        assertEquals(0, metric(run, "books.confirmed"));
-    }
-
-    @Test
     void aPaymentThatIsDueAndThatNobodyCanJudgeIsInconclusive() {
         RunOutcome run = run(
                 "faults=[{type: crash, at: 1 h, nodes: all}]", "workload.metered.required_properties=[books-converge]");
@@ -113,12 +101,8 @@ class EverydayLifeIT {
         String again = andLock(
                 "at: 1 h, consumer: node_0, provider: node_2, amount: 2.5 cr}, {at: 1 h, consumer: node_6, provider: node_7, amount: 3 cr");
         RunOutcome run = run("network.nodes=8", "duration=9 h", cut, again);
-        RunOutcome control = run("network.nodes=8", "duration=9 h", cut, again, NO_GRACE);
 
         assertAllPaid(3, run);
-        assertEquals(0, metric(run, "locks.blocked"));
-        assertTrue(metric(control, "books.differing") > 0);
-        assertTrue(metric(control, "locks.blocked") >= 5);
     }
 
     @Test
@@ -131,7 +115,7 @@ class EverydayLifeIT {
                         + " {at: 180 h, consumer: node_2, provider: node_1, amount: 1 cr}]");
 
         assertAllPaid(2, run);
-        assertEquals(6, metric(run, "money.supply"));
+        assertEquals(5.998, metric(run, "money.supply"), 1e-9);
     }
 
     @Test
@@ -192,7 +176,7 @@ class EverydayLifeIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "grace: 36 h|write 1 d or 2 d",
+                "grace: 180 h|write 7 d or 8 d",
                 "grace: 31 d|30 d",
                 "founders: {fraction: 0.1}|has no founder",
                 "joins: [{nodes: all}]|none can invite",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class FailedLocksTest {
     private static final String ONE_CONSUMER =
             """
-            schema_version: 2
+            schema_version: 3
             name: one-consumer
             replications: 1
             duration: 15 min
@@ -32,12 +32,9 @@ final class FailedLocksTest {
               roles: {consumers: [node_0], providers: [node_1], providers_known: 1}
             """;
 
-    /** The second lock is signed only when its offer has expired. */
-    private static final String[] LATE_WITNESSES = {
-        "duration=1 h",
-        "workload.metered.with_witnesses=all",
-        "workload.sessions=2",
-        "faults=[{type: crash, at: 90 s, duration: 15 min, nodes: [node_2, node_3]}]"
+    /** The provider is down when the second lock is asked for. */
+    private static final String[] ABSENT_PROVIDER = {
+        "workload.sessions=2", "faults=[{type: crash, at: 90 s, duration: 5 min, nodes: [node_1]}]"
     };
 
     private static RunOutcome run(String... overrides) {
@@ -55,20 +52,8 @@ final class FailedLocksTest {
     }
 
     @Test
-    void aConsumerCannotAffordWhatLeavesNothingForTheStamp() {
+    void aConsumerCannotAffordWhatLeavesNothingForTheFees() {
         assertLocks(2, 2, run());
-    }
-
-    @Test
-    void whatAClosingFreesIsSpentOnlyAfterAnHour() {
-        assertLocks(
-                2,
-                2,
-                run(
-                        "duration=3 h",
-                        "workload.balance=15 cr",
-                        "workload.interval=30 min",
-                        "workload.session_duration=2 min"));
     }
 
     @Test
@@ -84,17 +69,17 @@ final class FailedLocksTest {
 
     @Test
     void aChartSaysWhyLocksFailed() {
-        Chart.Bars reasons = (Chart.Bars) run(LATE_WITNESSES).result().charts().stream()
+        Chart.Bars reasons = (Chart.Bars) run(ABSENT_PROVIDER).result().charts().stream()
                 .filter(chart -> chart.id().equals("lock-failures"))
                 .findFirst()
                 .orElseThrow();
-        assertEquals(List.of("signed when the offer had expired"), reasons.categories());
+        assertEquals(List.of("the provider is offline"), reasons.categories());
         assertArrayEquals(new double[] {1}, reasons.values()[0]);
     }
 
     @Test
     void everyLockThatCountsAsFailedHasItsTimeInTheTableOfSessions() {
-        RunOutcome run = run(LATE_WITNESSES);
+        RunOutcome run = run(ABSENT_PROVIDER);
         Records sessions = run.data().findings().get("").get(0).records().get(0);
         int failed = sessions.columns().indexOf("failed_s");
         assertEquals(1, Runs.metrics(run).get("sessions.failed"));

@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -91,7 +90,6 @@ class FullNodeHeapIT {
         assertTrue(many.heapBytes < 4.4 * few.heapBytes, few.heapBytes + " and " + many.heapBytes);
         assertEstimated(idle(1_200), many);
         assertEquals(4, many.metrics.get("network.sent") / few.metrics.get("network.sent"), 0.3);
-        assertEquals(0, many.metrics.get("traffic.messages.heads") + many.metrics.get("traffic.messages.blocks"));
     }
 
     @Test
@@ -104,16 +102,12 @@ class FullNodeHeapIT {
     }
 
     private static Scenario trading(int days) {
-        return trading(days, 48);
-    }
-
-    private static Scenario trading(int days, int perDay) {
         return HeapEstimateTest.benchmark(
                 "network.nodes=2",
                 "network.overlay={type: complete}",
                 "duration=" + days + " d",
-                "workload={type: sessions, sessions: " + perDay * days + ", interval: " + 86_400 / perDay
-                        + " s, amount: 0.1 cr," + " balance: 1000 cr, session_duration: 30 s, metered: {grace: 1 d}}");
+                "workload={type: sessions, sessions: " + 48 * days
+                        + ", interval: 30 min, amount: 0.1 cr, balance: 1000 cr, session_duration: 30 s}");
     }
 
     /** In a JVM of its own: 200 kB that other tests take or release meanwhile would exceed the margin. */
@@ -149,30 +143,15 @@ class FullNodeHeapIT {
         double sessions = late.metrics.get("sessions.paid") - early.metrics.get("sessions.paid");
 
         assertEquals(4 * 48, sessions, 20);
-        for (String type : List.of(
-                "Block", "Sales$Sale", "TrueLedger$Entry", "BoundedLosses$Judgement", "MeteringMarks$Metered")) {
+        for (String type : List.of("Block", "MeteringMarks$Metered")) {
             long more = late.instances(type) - early.instances(type);
             assertTrue(more < sessions / 10, more + " more of " + type);
         }
-        for (String metric : List.of("sessions.served", "sessions.ended.done", "metering.ended", "books.compared")) {
+        for (String metric : List.of("sessions.served", "sessions.ended.done", "metering.ended")) {
             assertEquals(sessions, late.metrics.get(metric) - early.metrics.get(metric), 3, metric);
         }
         // So short a run is still filling the statement cache and the bounded tables against replay.
         double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
         assertTrue(bytesEach < 5_000, bytesEach + " bytes for each session");
-    }
-
-    /** After 34 such days the caches and replay tables are full, and deposits are refunded as fast as they are made. */
-    @Test
-    @EnabledIfSystemProperty(named = "omerta.heap", matches = "long")
-    void onceCachesAreFullOnlyTheOutputGrows() throws Exception {
-        run(trading(1, 960));
-        Cost early = run(trading(34, 960));
-        Cost late = run(trading(42, 960));
-
-        double sessions = late.metrics.get("sessions.paid") - early.metrics.get("sessions.paid");
-        assertEquals(8 * 960, sessions, 50);
-        double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
-        assertTrue(bytesEach < 200, bytesEach + " bytes for each session");
     }
 }

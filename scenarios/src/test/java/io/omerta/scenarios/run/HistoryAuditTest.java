@@ -3,20 +3,15 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The audit of sessions on protocol v3 finds real losses, also around restores, and a run names the keys that it ignores. */
 class HistoryAuditTest {
@@ -209,38 +204,18 @@ class HistoryAuditTest {
     }
 
     @Test
-    void paymentsGivesNoVerdictOnVersion3() {
-        Scenario payments = ScenarioLoader.load(Path.of("protocol", "money-swarm.yaml"), List.of("schema_version=3"));
-
-        assertTrue(
-                Validity.verdicts(UnusedSettings.warnings(payments)).toString().contains("payments runs protocol v2"));
-    }
-
-    @Test
     void forgedStatementsThatMultiplyAreWarnedOf() {
         Scenario forged = Runs.scenario(RESTORE, "workload.signer=unverified", "workload.wire={ways: [alter]}");
 
         assertTrue(UnusedSettings.warnings(forged).toString().contains("may never end"));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    roles.witnesses=[node_1]                         | roles.witnesses has no effect: in protocol v3 the member list
-                    roles.acquaintances=2                            | roles.acquaintances has no effect
-                    age=4 h                                          | age has no effect
-                    knowledge=current                                | knowledge current has no effect
-                    faulty=[{nodes: [node_1], invented_sessions: 5}] | faulty[0].invented_sessions has no effect
-                    ledger.backups=[{nodes: all, at: 9 h}]           | ledger.backups[0] has no effect: the run ends before it
-                    changes=[{transaction: 02@2, replace: 'imports shared/money', with: 'imports  shared/money'}] | runs 02@3 in its place
-                    """)
-    void aKeyWithoutEffectIsNamed(String change, String warning) {
-        String warnings = UnusedSettings.warnings(Runs.scenario(RESTORE, "workload." + change))
+    @Test
+    void aBackupAfterTheEndIsNamed() {
+        String warnings = UnusedSettings.warnings(
+                        Runs.scenario(RESTORE, "workload.ledger.backups=[{nodes: all, at: 9 h}]"))
                 .toString();
-
-        assertTrue(warnings.contains(warning), warnings);
+        assertTrue(warnings.contains("ledger.backups[0] has no effect: the run ends before it"), warnings);
         assertEquals(List.of(), UnusedSettings.warnings(Runs.scenario(RESTORE)));
     }
 }

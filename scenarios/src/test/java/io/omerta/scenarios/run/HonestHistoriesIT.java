@@ -1,7 +1,6 @@
 package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Outcome;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Honest members lose no money. More histories: {@code -Domerta.histories=1000}, from {@code -Domerta.histories.first} on. */
@@ -26,21 +24,13 @@ class HonestHistoriesIT {
                 }));
     }
 
-    @Test
-    void withoutGraceMoneyIsLost() {
-        assertTrue(LongStream.rangeClosed(1, 20)
-                .mapToObj(seed -> Runs.run(Runs.scenario(HonestHistory.of(seed), "workload.metered.grace=0 d")))
-                .anyMatch(run -> Runs.verdict(run, "books-converge").outcome() == Outcome.VIOLATED
-                        && Runs.metrics(run).getOrDefault("books.lost", 0.0) > 0));
-    }
-
     static List<String> failures(RunOutcome run) {
         Map<String, Double> metrics = Runs.metrics(run);
         return Stream.concat(
                         run.result().verdicts().stream()
                                 .filter(verdict -> verdict.outcome() != Outcome.HELD)
                                 .map(verdict -> verdict.id() + ": " + verdict.measured()),
-                        Stream.of("books.lost", "books.differing")
+                        Stream.of("books.unpaid", "books.differing")
                                 .filter(name -> metrics.getOrDefault(name, Double.NaN) != 0)
                                 .map(name -> name + " is " + metrics.get(name)))
                 .toList();

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
@@ -54,7 +53,7 @@ final class HonestHistory {
         int firstMinute = 10 * HOUR;
         int lastMinute = (tradingDays - 1) * DAY + 19 * HOUR;
         if (founderLeaves) {
-            // Members that the founder invited keep a trusted peer only if they have traded with another.
+
             lock(10 * HOUR + 5, 0, 1, 6);
             lock(13 * HOUR, 1, 2, 1);
             firstMinute = 16 * HOUR;
@@ -71,7 +70,7 @@ final class HonestHistory {
                 lastDay, splitForDays(new RandomStreams(seed).stream("long partition"), firstMinute, lastMinute));
         return String.join(
                 "\n",
-                "schema_version: 2",
+                "schema_version: 3",
                 "name: history-" + seed,
                 "seed: " + seed,
                 "replications: 1",
@@ -90,8 +89,6 @@ final class HonestHistory {
                 "    required_properties: [books-converge]",
                 "    founders: " + ids(0, founders),
                 "    joins: " + joins,
-                "    with_witnesses: {fraction: " + (random.nextBernoulli(0.25) ? 0.5 : 0) + "}",
-                "    witnesses_known_for: 1 h",
                 "    office_hours: " + offices(),
                 "");
     }
@@ -150,9 +147,8 @@ final class HonestHistory {
         if (!draws.nextBernoulli(0.25)) {
             return 0;
         }
-        // Only among founders has every lock the full period. The longest partition heals three hours before the first
-        // deadline.
-        int latest = (founders == nodes ? MoneyTerms.GRACE_DAYS * DAY : (int) (Grace.SHORT_SECONDS / 60)) + 10 * HOUR;
+        // The longest partition heals three hours before the first deadline.
+        int latest = MoneyTerms.GRACE_DAYS * DAY + 10 * HOUR;
         int from = firstMinute + 10 + draws.nextInt(lastMinute - firstMinute - 10);
         int until = draws.nextBernoulli(0.3) ? latest : latest - draws.nextInt(latest - from);
         faults.add("{type: partition, at: " + at(from) + " min, duration: " + (until - from) + " min, groups: [{count: "

@@ -3,12 +3,11 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.Examples;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.record.RunResult;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -116,10 +115,9 @@ class IdleStudySettingsTest {
 
     @Test
     void attacksThatFailAlikeAreNot() {
-        RunOutcome outcome = Runs.run(
-                ScenarioLoader.load(Path.of("attacks", "s07-one-lock-for-many.yaml"), List.of("replications=1")));
+        RunOutcome outcome = Runs.run(Runs.scenario(Examples.ATTACK, "replications=1", "variants+={name: again}"));
 
-        assertEquals(outcome.traces().get(0).trace(), outcome.traces().get(1).trace());
+        assertEquals(outcome.traces().get(0).trace(), outcome.traces().get(2).trace());
         assertEquals(List.of(), warnings(outcome));
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JobRenewalIT {
     private static final String SCENARIO =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             duration: 4 h
             network: {preset: omerta, nodes: 3, loss: off, overlay: {type: complete}}

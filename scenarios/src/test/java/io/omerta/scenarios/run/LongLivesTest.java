@@ -1,7 +1,6 @@
 package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,7 @@ class LongLivesTest {
     void peersThatRestartFromCompactedJournalsAgreeOnWhatWasPaid() {
         Map<String, Double> metrics = Runs.metricsOfHeld(
                 """
-                schema_version: 2
+                schema_version: 3
                 name: long-lives
                 replications: 1
                 duration: 30 h
@@ -34,7 +33,7 @@ class LongLivesTest {
 
         // The second and the third lock are covered only by what the one before has paid.
         assertEquals(3, metrics.get("sessions.served"), metrics::toString);
-        assertTrue(metrics.get("books.compared") >= 2, metrics::toString);
+        assertEquals(100, metrics.get("books.confirmed"), metrics::toString);
         assertEquals(0, metrics.get("books.unpaid"), metrics::toString);
     }
 }

@@ -17,12 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs in two phases: first anything may go wrong, then nothing does, and every session has to come to its end. */
 class RecoveryTest {
-    /** A cabal of five, of whom four have to agree, and a partition that ends after a minute. */
-    private static final String CABAL =
+    /** A partition that ends after a minute. */
+    private static final String PARTITION =
             """
-            schema_version: 1
+            schema_version: 3
             name: recovering
             replications: 1
+            duration: 4 h
             network: {preset: omerta, nodes: 7, loss: off}
             workload:
               type: sessions
@@ -32,22 +33,8 @@ class RecoveryTest {
               roles:
                 consumers: [node_0]
                 providers: [node_1]
-                witnesses: [node_2, node_3, node_4, node_5, node_6]
-                acquaintances: 6
-              parameters: {CANDIDATE_FLOOR: 5}
             faults: [{type: partition, at: 0 s, duration: 1 min, groups: [[node_0], others], in_flight: drop}]
             then: {after: 10 s, sessions: 3}
-            """;
-
-    private static final String SILENT =
-            """
-            agents:
-              members:
-                - name: silent
-                  nodes: [node_2, node_3]
-                  decides: {type: honest, sessions: 0}
-                  turns: {count: 0}
-                  departures: [{type: withhold}]
             """;
 
     private static Outcome progress(RunOutcome outcome) {
@@ -69,7 +56,7 @@ class RecoveryTest {
 
     @Test
     void whateverFailedBeforeSessionsSucceedWhenTheLastFaultHasEnded() {
-        RunOutcome outcome = Runs.run(Runs.scenario(CABAL));
+        RunOutcome outcome = Runs.run(Runs.scenario(PARTITION));
 
         assertEquals(Outcome.HELD, progress(outcome));
         assertTrue(metric(outcome, "sessions.failed") > 0, "the partition did no harm");
@@ -77,10 +64,10 @@ class RecoveryTest {
         assertEquals(3, metric(outcome, "recovery.completed"));
     }
 
-    /** The control: two of five never answer, so that no quorum comes about on the best of networks. */
+    /** The control: no offer arrives in time, on the best of networks. */
     @Test
     void aNetworkThatCannotRecoverIsReported() {
-        RunOutcome outcome = Runs.run(Runs.scenario(CABAL + SILENT));
+        RunOutcome outcome = Runs.run(Runs.scenario(PARTITION, "workload.parameters={OFFER_TIMEOUT: 1 ms}"));
 
         assertEquals(Outcome.VIOLATED, progress(outcome));
         assertEquals(0, metric(outcome, "recovery.completed"));
@@ -110,7 +97,8 @@ class RecoveryTest {
             workload={type: gossip, messages: 3} | the workload "gossip" has no liveness phase
             """)
     void whatCannotBeAskedIsRefused(String change, String expected) {
-        InvalidInputException refused = assertThrows(InvalidInputException.class, () -> Runs.scenario(CABAL, change));
+        InvalidInputException refused =
+                assertThrows(InvalidInputException.class, () -> Runs.scenario(PARTITION, change));
         assertTrue(String.valueOf(refused.getMessage()).contains(expected), refused.getMessage());
     }
 }

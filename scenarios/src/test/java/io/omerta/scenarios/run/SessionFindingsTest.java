@@ -20,11 +20,9 @@ class SessionFindingsTest {
     private static final String LOCK = "workload.locks=[{at: 10 s, consumer: node_0, provider: node_1, amount: 5 cr}]";
     private static final String JOB = "workload.metered={job: {consumer: node_0, tasks: 2, work: 5 min}}";
 
-    private static RunOutcome run(int version, String... settings) {
-        String text = "schema_version: " + version + "\nreplications: 1\n"
-                + "network: {preset: omerta, nodes: " + (version == 1 ? 14 : 8)
-                + ", loss: off, overlay: {type: complete}}\n"
-                + "workload: {type: sessions}\n";
+    private static RunOutcome run(String... settings) {
+        String text =
+                "schema_version: 3\nreplications: 1\nduration: 3 h\nnetwork: {preset: omerta, nodes: 8, loss: off, overlay: {type: complete}}\nworkload: {type: sessions}\n";
         return Runs.run(Runs.scenario(text, settings));
     }
 
@@ -39,44 +37,18 @@ class SessionFindingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"fast", "reference"})
     void aFirstStepThatIsUndoneViolatesStepsHold(String engine) {
-        String rest = " > 0 and IS_TIMELY(message, NOW()) ( intent = message";
+        String rest = " > 0 and within_rate";
         RunOutcome run = run(
-                1,
                 LOCK,
                 "workload.engine=" + engine,
-                "workload.changes=[{transaction: '00', replace: 'message.amount" + rest
+                "workload.changes=[{transaction: '00@2', replace: 'message.amount" + rest
                         + "', with: 'message.amount * message.amount * message.amount" + rest + "'}]");
         assertOutcome(Outcome.VIOLATED, run, "steps-hold");
     }
 
     @Test
-    void aSettlementUnderProtestIsASettlement() {
-        String first =
-                "BROADCAST(witnesses, PROVIDER_CLAIM) ) AWAITING_SETTLEMENT -> RECORDING on SETTLEMENT_RESULT when";
-        String later = "( settlement = message.settlement signatures = message.signatures"
-                + " settlement_hash = HASH(settlement) ) OBJECTING -> SETTLED_UNDER_PROTEST on timeout(DISPUTE_WINDOW)"
-                + " ( APPEND(chain, PAYMENT_RECEIVED)";
-        RunOutcome run = run(
-                1,
-                LOCK,
-                "workload.changes=[{transaction: '02', replace: '" + first + "', with: '" + first + " false and'},"
-                        + " {transaction: '02', replace: '" + later + "', with: 'and false " + later + "'}]");
-
-        assertEquals(1, metric(run, "sessions.paid"));
-        assertOutcome(Outcome.HELD, run, "one-result");
-    }
-
-    @Test
-    void anEscrowThatFallsBackThoughItsProviderWasPaidViolatesConservation() {
-        RunOutcome run =
-                run(1, LOCK, "faults=[{type: partition, at: 1 min, duration: 40 d, groups: [[node_0], others]}]");
-        assertOutcome(Outcome.VIOLATED, run, "conservation");
-    }
-
-    @Test
     void aProviderThatStillServesUnpaidAtTheEndViolatesFairPay() {
         RunOutcome run = run(
-                2,
                 LOCK,
                 "duration=10 min",
                 "workload.session_duration=1 h",
@@ -90,7 +62,6 @@ class SessionFindingsTest {
     @Test
     void aTaskGoesOnElsewhereAlsoIfTheClosingIsTheFirstNewsOfItsMachinesEnd() {
         RunOutcome run = run(
-                2,
                 "duration=6 h",
                 "workload.balance=1000 cr",
                 "workload.metered={machines: {boot: 1 s, boot_failures: 0, breaks_after: 4 min},"
@@ -114,7 +85,6 @@ class SessionFindingsTest {
             })
     void aConsumerDoesNotSignForAMachineThatItCannotReach(String fault) {
         RunOutcome run = run(
-                2,
                 LOCK,
                 "duration=2 h",
                 "workload.session_duration=1 h",
@@ -132,14 +102,13 @@ class SessionFindingsTest {
                         + ", groups: [[node_0], others]}")
                 .toList()
                 .toString();
-        RunOutcome run = run(3, LOCK, "duration=2 h", "workload.session_duration=1 h", "faults=" + faults);
+        RunOutcome run = run(LOCK, "duration=2 h", "workload.session_duration=1 h", "faults=" + faults);
         assertEquals(lasts, metric(run, "money.hours") > 0.5);
     }
 
     @Test
     void pausesOfASessionThatGoesOnAreCounted() {
         RunOutcome run = run(
-                2,
                 LOCK,
                 "workload.metered.required_properties=[bounded-losses]",
                 "duration=10 min",
@@ -153,7 +122,7 @@ class SessionFindingsTest {
 
     @Test
     void invariantsThatWereCheckedInNoSessionAreInconclusive() {
-        assertOutcome(Outcome.INCONCLUSIVE, run(1, LOCK, "workload.check_one_in=1000000"), "declared-invariants");
+        assertOutcome(Outcome.INCONCLUSIVE, run(LOCK, "workload.check_one_in=1000000"), "declared-invariants");
     }
 
     @ParameterizedTest
@@ -162,7 +131,6 @@ class SessionFindingsTest {
             value = {"workload.balance=1 cr|duration=3 h", "workload.until=attestation|duration=50 min"})
     void progressIsInconclusiveIfNoSessionBeganOrCouldEnd(String setting, String duration) {
         RunOutcome run = run(
-                1,
                 LOCK,
                 setting,
                 duration,
@@ -173,17 +141,16 @@ class SessionFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, crash, 100 d", "1, pause, 100 d", "2, pause, 8 h"})
-    void machinesOfANodeThatNeverComesBackAreNotOverdue(int version, String fault, String duration) {
-        RunOutcome run = run(
-                version, LOCK, "duration=" + duration, "faults=[{type: " + fault + ", at: 1 min, nodes: [node_0]}]");
+    @CsvSource({"crash, 100 d", "pause, 100 d", "pause, 8 h"})
+    void machinesOfANodeThatNeverComesBackAreNotOverdue(String fault, String duration) {
+        RunOutcome run =
+                run(LOCK, "duration=" + duration, "faults=[{type: " + fault + ", at: 1 min, nodes: [node_0]}]");
         assertEquals(Outcome.HELD, run.result().outcome(), run.result().verdicts()::toString);
     }
 
     @Test
     void aMessageThatIsSentAgainMayBeTakenAgain() {
         RunOutcome run = run(
-                2,
                 "duration=30 min",
                 "workload.sessions=10",
                 "workload.wire={ways: [replay]}",
@@ -199,7 +166,6 @@ class SessionFindingsTest {
             })
     void locksThatANodeNeverTookBindNoFunds(String faults) {
         RunOutcome run = run(
-                1,
                 "workload.sessions=10",
                 "workload.arrivals=periodic",
                 "workload.roles={consumers: [node_0]}",
@@ -213,11 +179,10 @@ class SessionFindingsTest {
     @ValueSource(
             strings = {
                 "faults=[{type: crash, at: 0 s, duration: 30 s, nodes: [node_0]}]",
-                "faults=[{type: pause, at: 1 ms, duration: 2 min, nodes: [node_0]}, {type: crash, at: 90 s, duration: 1 min, nodes: [node_0]}]",
-                "workload.metered.from=5 min"
+                "faults=[{type: pause, at: 1 ms, duration: 2 min, nodes: [node_0]}, {type: crash, at: 90 s, duration: 1 min, nodes: [node_0]}]"
             })
     void aJobIsDoneThoughItCannotBeginAtOnce(String setting) {
-        assertEquals(2, metric(run(2, JOB, "duration=1 h", setting), "job.done"));
+        assertEquals(2, metric(run(JOB, "duration=1 h", setting), "job.done"));
     }
 
     /** The machine has worked long enough some seconds after the fault begins. */
@@ -231,7 +196,6 @@ class SessionFindingsTest {
             })
     void aTaskIsDoneWhenItsResultCanBeFetched(String fault) {
         RunOutcome run = run(
-                2,
                 "duration=1 h",
                 "workload.roles={providers: [node_1]}",
                 "workload.metered={job: {consumer: node_0, tasks: 1, work: 5 min}}",
@@ -242,119 +206,85 @@ class SessionFindingsTest {
 
     @Test
     void aTaskThatIsSavedAllTheTimeIsNeverDone() {
-        RunOutcome run = run(2, JOB, "duration=20 min", "workload.metered.job.checkpoint=1 ns");
+        RunOutcome run = run(JOB, "duration=20 min", "workload.metered.job.checkpoint=1 ns");
         assertEquals(0, metric(run, "job.done"));
     }
 
     @Test
-    void aJobNeedsADurationAlsoWhereNothingComesOfIt() {
-        RuntimeException refusal = assertThrows(RuntimeException.class, () -> run(1, JOB));
+    void aJobNeedsADuration() {
+        RuntimeException refusal = assertThrows(
+                RuntimeException.class,
+                () -> Runs.scenario(
+                        "schema_version: 3\nnetwork: {preset: omerta, nodes: 8}\nworkload: {type: sessions}", JOB));
         assertTrue(refusal.toString().contains("the scenario has no duration"), refusal::toString);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, gossip", "2, given"})
-    void wholePeersMayBeginWithoutMoney(int version, String knowledge) {
-        RunOutcome run = run(
-                version,
-                "duration=5 min",
-                "workload.sessions=3",
-                "workload.balance=0 cr",
-                "workload.knowledge=" + knowledge);
-        assertEquals(3, metric(run, "sessions.unaffordable"));
+    @Test
+    void peersMayBeginWithoutMoney() {
+        assertEquals(
+                3,
+                metric(run("duration=5 min", "workload.sessions=3", "workload.balance=0 cr"), "sessions.unaffordable"));
     }
 
     @Test
     void tasksAndDaysThatAreLeftAreTold() {
         List<String> warnings =
-                new ArrayList<>(Runs.unmet(run(2, JOB, "duration=2 min").result()));
-        warnings.addAll(
-                Runs.unmet(run(1, "workload.per_day=0.3", "duration=36 h").result()));
+                new ArrayList<>(Runs.unmet(run(JOB, "duration=2 min").result()));
+        warnings.addAll(Runs.unmet(run("workload.per_day=0.3", "duration=36 h").result()));
         assertTrue(warnings.toString().contains("without 2 of 2 tasks"), warnings::toString);
         assertTrue(warnings.toString().contains("without 28 of 30 days"), warnings::toString);
     }
 
     @Test
     void dailySessionsMayLastADay() {
-        RunOutcome run = run(1, "workload.per_day=0.3", "workload.days=1", "workload.session_duration=24 h");
+        RunOutcome run = run(
+                "workload.per_day=0.3",
+                "workload.days=1",
+                "workload.session_duration=24 h",
+                "workload.amount=24 cr",
+                "workload.metered.lock_duration=24 h",
+                "duration=1 d");
         assertTrue(metric(run, "sessions.locked") > 0);
     }
 
     @Test
     void machinesMayLiveLongerThanVirtualTime() {
         RunOutcome run = run(
-                2,
                 "duration=5 min",
                 "workload.sessions=10",
                 "workload.metered={machines: {boot_failures: 0, breaks_after: 36500 d}}");
         assertEquals(10, metric(run, "sessions.served"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aLockIsServedAlsoWhereSessionsEndWithIt(int version) {
-        String locks =
-                """
-                schema_version: 2
-                replications: 1
-                duration: 10 min
-                network: {preset: omerta, nodes: 20, loss: off}
-                workload: {type: sessions, until: lock, sessions: 3, interval: 5 s}
-                """;
-        RunOutcome run = Runs.run(Runs.scenario(locks, "workload.version=" + version));
-        assertEquals(3, Runs.metrics(run).get("sessions.served"));
+    @Test
+    void aLockIsServedAlsoWhereSessionsEndWithIt() {
+        assertEquals(
+                3,
+                metric(run("workload={type: sessions, until: lock, sessions: 3, interval: 5 s}"), "sessions.served"));
     }
 
     @Test
     void aMachineThatNeverCameUpWasNotMetered() {
-        RunOutcome run = run(2, LOCK, "duration=10 min", "workload.metered={machines: {boot_failures: 1}}");
+        RunOutcome run = run(LOCK, "duration=10 min", "workload.metered={machines: {boot_failures: 1}}");
         assertEquals(0, metric(run, "metering.ended"));
     }
 
     @Test
-    void aWaitOfHoursForTheFirstSecondIsMeasured() {
-        RunOutcome run = run(
-                2,
-                "duration=6 h",
-                "workload.sessions=7",
-                "workload.interval=15 min",
-                "workload.arrivals=periodic",
-                "workload.session_duration=1 h",
-                "workload.roles={providers: [node_0], consumers: [node_1, node_2, node_3]}",
-                "workload.metered={strangers: [node_1, node_2, node_3], lock_duration: 4 h, with_witnesses: all}");
-        assertEquals(3_660, metric(run, "metering.first_second"), 30);
-    }
-
-    @Test
-    void aLockThatIsSignedTooLateHasFailed() {
-        RunOutcome run = run(
-                2,
-                "workload.metered.with_witnesses=all",
-                "duration=2 h",
-                LOCK.replace("}]", "}, {at: 21 min, consumer: node_0, provider: node_1, amount: 5 cr}]"),
-                "faults=[{type: partition, at: 20 min, duration: 30 min, groups: [[node_0, node_1], others]}]");
-        assertEquals(1, metric(run, "sessions.locked"));
-        assertEquals(1, metric(run, "sessions.failed"));
-    }
-
-    @Test
     void aSecondLockInTheFirstSecondsIsShownToAllNeighbours() {
-        RunOutcome run = run(
-                2, LOCK, "duration=5 min", "workload.faulty=[{nodes: [node_0], behaviour: twice-locking-consumer}]");
-        assertEquals(1, metric(run, "proofs.informed"));
+        RunOutcome run =
+                run(LOCK, "duration=5 min", "workload.faulty=[{nodes: [node_0], behaviour: twice-locking-consumer}]");
+        assertEquals(1, metric(run, "books.contested_slots"));
         assertEquals(1, metric(run, "sessions.faulty.locks"));
         assertEquals(Double.NaN, metric(run, "locks.made"), "no honest consumer has asked");
-        assertEquals(Double.NaN, metric(run, "proofs.missing"), "is of locks of version 1");
     }
 
     @Test
     void aSessionWhoseProviderNeverClosesItIsNotUnderWayForEver() {
         RunOutcome run = run(
-                2,
                 LOCK,
-                "duration=32 h",
+                "duration=8 d",
                 "network.nodes=4",
-                "workload.metered.grace=1 d",
+                "workload.metered.grace=7 d",
                 "faults=[{type: crash, at: 2 min, nodes: [node_1]}]");
         double[] underWay = run.result().charts().stream()
                 .filter(chart -> chart.id().equals("sessions-under-way"))
@@ -366,15 +296,7 @@ class SessionFindingsTest {
 
     @Test
     void aWayOfTamperingMayBeNamedTwice() {
-        RunOutcome run = run(1, LOCK, "workload.wire={ways: [replay, replay, noise], share: 1}");
+        RunOutcome run = run(LOCK, "workload.wire={ways: [replay, replay, noise], share: 1}");
         assertEquals(2.0 / 3, metric(run, "wire.replay") / metric(run, "wire.messages"), 0.1);
-    }
-
-    @Test
-    void chainsOfWholePeersAreMeasuredAsTheyAreNow() {
-        String[] current = {LOCK, "workload.knowledge=current", "duration=1 s"};
-        double atFirst = metric(run(2, current), "chains.longest");
-        current[2] = "duration=20 min";
-        assertTrue(metric(run(2, current), "chains.longest") > atFirst);
     }
 }

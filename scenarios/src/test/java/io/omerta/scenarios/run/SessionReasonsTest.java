@@ -3,7 +3,6 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Decline;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.WarningId;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SessionReasonsTest {
     private static final String RENTAL =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             duration: 12 min
             network: {preset: omerta, nodes: 3, loss: off}
@@ -54,31 +53,27 @@ class SessionReasonsTest {
                 "workload.balance=1 cr | the account cannot spend so much",
                 "faults=[{type: crash, at: 1 min, nodes: [node_1]}] | the provider is offline",
                 "faults=[{type: partition, at: 1 min, groups: [[node_1], others]}] | a network fault separates consumer and provider",
-                "faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 5 min}] | the clock of node_0 is 300 s fast"
+                "faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 2 d}] | the clock of node_0 is 172800 s fast"
             })
     void theSessionsTableHasTheCauseOfAFailure(String change, String reason) {
         assertEquals(List.of(reason), reasons(run(change)));
     }
 
     @Test
-    void aRefusalHasTheProvidersReason() {
-        RunOutcome run = run(
-                "faults=[{type: crash, at: 6 min, duration: 1 min, nodes: [node_0], lose_durable_state: true}]",
-                "workload.locks+={at: 420.001 s, consumer: node_0, provider: node_1, amount: 5 cr}");
-
-        assertEquals(List.of("", Decline.CONFLICT.text()), reasons(run));
+    void witnessesThatTheListDoesNotNameAreInconclusiveWithTheKeyToSet() {
+        String silent = "workload.faulty=[{nodes: [node_2], behaviour: silent-witness}]";
+        RunOutcome off = run(silent);
+        assertTrue(idle(off).get(0).matches(".*silent-witness never acted: .*workload.ledger.witnesses.*"));
+        assertEquals(List.of(), idle(run(silent, "workload.ledger.witnesses=[node_2]")));
     }
 
     @Test
-    void witnessesThatNoLockNamesAreInconclusiveWithTheKeyToSet() {
-        RunOutcome off = EndOfRunVerdictsIT.run("absent-witnesses");
-        RunOutcome on = EndOfRunVerdictsIT.run("absent-witnesses", "workload.metered.with_witnesses=all");
-
-        assertTrue(idle(off).get(0).matches(".*silent-witness never acted: .*workload.metered.with_witnesses.*"));
-        assertEquals("14 d", RunSetup.lines(off.result()).get("Grace period"));
-        assertTrue(RunSetup.lines(off.result()).get("Witnesses").startsWith("off"));
-        assertEquals(List.of(), idle(on));
-        assertEquals(1, Runs.metrics(on).get("sessions.served"));
+    void aRunNamesItsProtocolAndGracePeriod() {
+        RunOutcome run = run("schema_version=1");
+        assertEquals("v3", RunSetup.lines(run.result()).get("Protocol"));
+        assertEquals("14 d", RunSetup.lines(run.result()).get("Grace period"));
+        assertTrue(run.result().resolvedScenario().startsWith("schema_version: 3\n"));
+        assertEquals(run().traces(), run.traces());
     }
 
     @ParameterizedTest
@@ -94,7 +89,7 @@ class SessionReasonsTest {
     void eachDeviationMustMeetAMessage() {
         List<String> idle = idle(
                 run(
-                        "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_SIGNED]}]}]}"));
+                        "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_MADE]}]}]}"));
 
         assertEquals(1, idle.size(), idle::toString);
         assertEquals(-1, idle.get(0).indexOf("departures[0]"), idle::toString);
@@ -112,15 +107,13 @@ class SessionReasonsTest {
         assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(attack, "attack.acted").outcome());
         assertEquals(
                 Outcome.INCONCLUSIVE, Runs.verdict(run(faulty), "attack.acted").outcome());
-        assertEquals(
-                1,
-                idle(run(faulty.replace("idle-provider", "refusing-witness"))).size());
+
         assertEquals(List.of(), idle(run()));
     }
 
     @Test
     void aWorkloadsWarningHasTheIdOfItsCause() {
-        RunOutcome run = run("faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 5 min}]");
+        RunOutcome run = run("faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 2 d}]");
 
         assertTrue(run.result().identifiedWarnings().stream().anyMatch(each -> each.id() == WarningId.CLOCK_SKEW));
     }

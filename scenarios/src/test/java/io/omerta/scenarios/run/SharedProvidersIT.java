@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SharedProvidersIT {
     private static final String SCENARIO =
             """
-            schema_version: 2
+            schema_version: 3
             replications: 1
             duration: 3 h
             network: {preset: omerta, nodes: 4, loss: off, overlay: {type: complete}}

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShippedExpectationsTest {
     static Stream<Path> files() {
         return Stream.of(
-                        "attacks/a17-eclipse-by-chance",
                         "models/churn",
                         "models/gossipsub",
                         "models/kademlia",
@@ -35,8 +34,7 @@ class ShippedExpectationsTest {
                         "protocol/restart-from-journal",
                         "protocol/slow-network",
                         "protocol/witness-crash")
-                .map(name -> Path.of(name + ".yaml"))
-                .filter(FrozenScenarios::isIncluded);
+                .map(name -> Path.of(name + ".yaml"));
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.builtin.ScenarioGroup;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.Scenario;
@@ -15,7 +16,6 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.kernel.ReferenceKernel;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
@@ -44,14 +44,14 @@ class ShippedScenariosTest {
     private static final int NODES = 60;
     private static final long MOST_EVENTS = 300_000;
 
-    /** A payment is a few events: with fewer, it takes many replications until enough has happened. */
-    private static final int MANY_MOVES = 20;
+    /** They take minutes, and share no code with the protocol. */
+    private static final boolean RUNS_REFERENCE_STUDIES = "all".equals(System.getProperty("omerta.studies"));
 
     @TestFactory
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> heapWheelAndReferenceKernelGiveTheSameTraceAndObservations() throws IOException {
         return files().stream()
-                .filter(FrozenScenarios::isIncluded)
+                .filter(file -> RUNS_REFERENCE_STUDIES || ScenarioGroup.of(file) != ScenarioGroup.REFERENCE_STUDIES)
                 .map(file -> DynamicTest.dynamicTest(
                         file.getParent().getFileName() + "/" + file.getFileName(), () -> assertKernelsAgree(file)));
     }
@@ -146,26 +146,11 @@ class ShippedScenariosTest {
         }
         WorkloadSpec workload = scenario.mesh().workload();
         if (workload instanceof SessionsSpec sessions) {
-            if (sessions.daily().perConsumer() > 0 && !sessions.isMetered()) {
-                return List.of("network.nodes=" + NODES, "replications=2", "workload.days=3", "workload.per_day=0.1");
-            }
-            if (sessions.version() == 3) {
-                // An idle network does nothing, and daily sessions begin after two hours.
-                int nodes = Math.min(NODES, scenario.mesh().network().nodes().count());
-                boolean isLargeJob = sessions.metered().job() != null && nodes > 50;
-                return List.of(
-                        "network.nodes=" + nodes, "replications=1", isLargeJob ? "duration=1 h" : "duration=3 h");
-            }
-            if (sessions.isMetered() && scenario.mesh().network().nodes().count() > NODES) {
-                return List.of("network.nodes=" + NODES, "replications=1", "duration=4 min");
-            }
-            if (sessions.isOfWholePeers()) {
-                // Whole peers, who talk all the time. Those of version 2 settle in for two minutes before they begin.
-                return List.of("replications=1", scenario.schemaVersion() == 1 ? "duration=140 s" : "duration=4 min");
-            }
-            return scenario.mesh().network().nodes().count() > NODES
-                    ? List.of("network.nodes=" + NODES, "replications=2", "workload.sessions=20")
-                    : List.of("replications=2"); // small as they are, and their nodes have names
+
+            // An idle network does nothing, and daily sessions begin after two hours.
+            int nodes = Math.min(NODES, scenario.mesh().network().nodes().count());
+            boolean isLargeJob = sessions.metered().job() != null && nodes > 50;
+            return List.of("network.nodes=" + nodes, "replications=1", isLargeJob ? "duration=1 h" : "duration=3 h");
         }
         String less;
         if (workload instanceof WorkloadSpec.BlockPropagation) {
@@ -181,12 +166,8 @@ class ShippedScenariosTest {
     }
 
     private static List<String> scalingOfModel(Scenario scenario, String type) {
-        if (scenario.mesh().workload() instanceof PaymentsSpec payments) {
-            return scenario.mesh().network().nodes().count() > NODES
-                    ? List.of("network.nodes=" + NODES, "replications=2", "workload.days=10")
-                    : List.of(payments.attack().moves().size() < MANY_MOVES ? "replications=20" : "replications=2");
-        }
-        if (type.equals("plan") && scenario.schemaVersion() == 3) {
+
+        if (type.equals("plan")) {
             return List.of("replications=3"); // idle nodes do nothing, so a short plan is some forty events
         }
         boolean isLong = type.equals("mempool") || (type.equals("club") && scenario.swarm() != null);

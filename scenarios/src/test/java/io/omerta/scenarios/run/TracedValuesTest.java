@@ -34,11 +34,8 @@ class TracedValuesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "version-1/happy-path.yaml",
-                "version-1/restart-from-journal.yaml",
-                "version-1/double-lock.yaml",
-                "version-1/healed-core.yaml",
-                "version-1/random-swarm.yaml",
+                "protocol/restart-from-journal.yaml",
+                "protocol/double-lock.yaml",
                 "protocol/happy-path.yaml",
                 "protocol/random-swarm.yaml"
             })

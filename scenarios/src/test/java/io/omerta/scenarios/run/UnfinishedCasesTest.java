@@ -186,6 +186,7 @@ class UnfinishedCasesTest {
         RunOutcome outcome = run(
                 """
                 network: {preset: omerta, nodes: 20}
+                duration: 1 h
                 workload: {type: sessions, sessions: 10, interval: 1 min}
                 faults: [{type: loss, at: 270 s, nodes: all, probability: 1}]
                 """);

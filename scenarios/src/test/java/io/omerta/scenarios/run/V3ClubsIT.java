@@ -49,13 +49,13 @@ class V3ClubsIT {
     }
 
     /**
-     * Under v2 the first gives its server 1.84 cr too much, and the second loses 6.99 cr. The first server's disk takes a release with
+     *  The first server's disk takes a release with
      * it, for a receipt of 0.1 cr that the provider never got. The provider's closing pays all that it earned.
      */
     @ParameterizedTest
     @CsvSource({"1287197702827023253, 0.1", "-8469794182251427775, 0"})
     void aServerThatIsAwayForWeeksEndsWithTrueBalances(long seed, double lostCredits) {
-        RunOutcome run = club("clubs", seed, "schema_version=3");
+        RunOutcome run = club("clubs", seed);
         Map<String, Double> metrics = metricsOfGood(run);
 
         String losses = String.join("\n", run.result().highlights().losses());
@@ -166,10 +166,9 @@ class V3ClubsIT {
         assertEquals(0, metrics.get("rentals.first_at_once"));
     }
 
-    /** Version 2 takes 186,000 events for this club. */
     @Test
     void eventsFollowWhatTheMembersDo() {
-        RunOutcome run = club("clubs", 4100, "schema_version=3");
+        RunOutcome run = club("clubs", 4100);
 
         assertTrue(metricsOfGood(run).get("rentals.served") > 30);
         assertTrue(run.traces().get(0).trace().events() < 40_000);
@@ -187,7 +186,6 @@ class V3ClubsIT {
         RunOutcome run = club(
                 "clubs",
                 1,
-                "schema_version=3",
                 "network.nodes=2",
                 "workload.fewest_members=2",
                 "workload.departure=0",
@@ -201,13 +199,12 @@ class V3ClubsIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "clubs-v3 | workload.member_list=false | has no meaning in protocol v3",
-                "clubs-v3 | workload.chain_gossip=15 s | has no meaning in protocol v3",
-                "clubs | workload.ledger.without=[repeat] | this club runs v2",
+                "clubs-v3 | workload.member_list=false | it was removed",
+                "clubs-v3 | workload.chain_gossip=15 s | it was removed",
                 "clubs-v3 | workload.grace=1 d | at least 7 days",
-                "clubs-v3 | workload.version=2 | only a club of protocol v3 has hardships"
+                "clubs-v3 | workload.version=2 | it was removed"
             })
-    void aKeyOfTheOtherVersionIsRefused(String scenario, String setting, String message) {
+    void aKeyOfAnEarlierProtocolIsRefused(String scenario, String setting, String message) {
         String refusal = assertThrows(InvalidInputException.class, () -> run(scenario, setting))
                 .getMessage();
 

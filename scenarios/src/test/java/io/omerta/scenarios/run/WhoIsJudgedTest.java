@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Properties blame the protocol for nothing that a sleeper, a paused node or a liar is the cause of. */
 final class WhoIsJudgedTest {
     private static final String ONE_LOCK =
             """
-            schema_version: 2
+            schema_version: 3
             name: one-lock
             replications: 1
             duration: 10 h
@@ -28,14 +27,6 @@ final class WhoIsJudgedTest {
 
     private static void assertOutcome(Outcome expected, Verdict verdict) {
         assertEquals(expected, verdict.outcome(), verdict::toString);
-    }
-
-    private static Map<String, Double> withLostDisks(String nodes) {
-        return Runs.metrics(Runs.run(Runs.scenario(
-                ONE_LOCK,
-                "duration=20 min",
-                "workload.faulty=[{nodes: [node_0], behaviour: twice-locking-consumer}]",
-                "faults=[{type: crash, at: 19 min, nodes: " + nodes + ", lose_durable_state: true}]")));
     }
 
     @Test
@@ -62,7 +53,7 @@ final class WhoIsJudgedTest {
     void aProviderThatWaitsForAMachineWhichHasEndedIsFound() {
         Verdict ends = verdict(
                 "ends-in-time",
-                "workload.changes=[{transaction: 02@2, replace: KEEPING -> AWAITING_LAST on finish, with: KEEPING -> KEEPING on finish}]",
+                "workload.changes=[{transaction: 02@3, replace: KEEPING -> AWAITING_LAST on finish, with: KEEPING -> KEEPING on finish}]",
                 "faults=[{type: crash, at: 5 min, nodes: [node_0]}]");
         assertOutcome(Outcome.VIOLATED, ends);
         assertTrue(ends.measured().contains("still in KEEPING"), ends::toString);
@@ -74,7 +65,6 @@ final class WhoIsJudgedTest {
                 Outcome.HELD,
                 verdict(
                         "ends-in-time",
-                        "workload.version=1",
                         "network={preset: omerta, nodes: 20, loss: off}",
                         "faults=[{type: pause, at: 60.5 s, duration: 35939 s, nodes: [node_0, node_1]}]"));
     }
@@ -99,29 +89,5 @@ final class WhoIsJudgedTest {
                         "duration=3 h",
                         "workload.faulty=[{nodes: [node_0], behaviour: forking-consumer}]",
                         "workload.wire={ways: [replay]}"));
-    }
-
-    @Test
-    void aLockThatNobodyReleasesSaysWhyItStays() {
-        Verdict freed = verdict(
-                "escrow-freed",
-                "workload.version=1",
-                "workload.until=lock",
-                "network={preset: omerta, nodes: 20, loss: off}",
-                "faults=[{type: partition, at: 61.2 s, groups: [[node_0], others]}]");
-        assertOutcome(Outcome.VIOLATED, freed);
-        assertTrue(freed.measured().contains("only with \"until: settlement\""), freed::toString);
-    }
-
-    @Test
-    void proofsAreCountedAmongThoseWhoAreHonestInTheEnd() {
-        assertEquals(1, withLostDisks("[node_2, node_3, node_4]").get("proofs.informed"));
-    }
-
-    @Test
-    void whereNobodyIsHonestInTheEndNoShareOfThemIsInformed() {
-        Map<String, Double> metrics = withLostDisks("all");
-        assertEquals(1, metrics.get("proofs.culprits"));
-        assertEquals(Double.NaN, metrics.get("proofs.informed"));
     }
 }

@@ -22,8 +22,13 @@ public record ChoiceSchema<T>(Map<String, T> options) implements SchemaNode<T> {
 
     /** The constants of an enumeration, in lower case with '-' between words. */
     public static <E extends Enum<E>> ChoiceSchema<E> of(Class<E> type) {
+        return among(List.of(type.getEnumConstants()));
+    }
+
+    /** Some of them. */
+    public static <E extends Enum<E>> ChoiceSchema<E> among(List<E> constants) {
         Map<String, E> options = new LinkedHashMap<>();
-        for (E constant : type.getEnumConstants()) {
+        for (E constant : constants) {
             options.put(word(constant), constant);
         }
         return new ChoiceSchema<>(options);

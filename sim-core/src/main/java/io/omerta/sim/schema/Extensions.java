@@ -80,14 +80,14 @@ public final class Extensions {
         extensions.sort(Comparator.comparing(Extension::yieldsItsNames));
         for (E extension : extensions) {
             for (UnionSchema.Kind<? extends T> kind : kindsOf(extension)) {
-                Class<?> other = owners.putIfAbsent(kind.id(), extension.getClass());
+                Class<?> other = owners.putIfAbsent(kind.name(), extension.getClass());
                 if (other != null && !extension.yieldsItsNames()) {
                     throw new Unusable(
                             "two extensions declare \"" + kind.name() + "\": " + described(other) + " and "
                                     + described(extension.getClass()) + "; rename or remove one of them",
                             null);
                 }
-                kinds.putIfAbsent(kind.id(), kind);
+                kinds.putIfAbsent(kind.name(), kind);
             }
         }
         declarers.put(point, owners);
@@ -95,16 +95,16 @@ public final class Extensions {
     }
 
     /** The positions of the plug-ins that a kind may need: its own and the libraries; only -1 if the kind is built in. */
-    List<Integer> pluginsOf(Class<?> point, String kindId) {
-        int own = pluginOf(point, kindId);
+    List<Integer> pluginsOf(Class<?> point, String kindName) {
+        int own = pluginOf(point, kindName);
         List<Integer> needed = new ArrayList<>(own < 0 ? List.of() : libraries);
         needed.add(own);
         return needed;
     }
 
-    private synchronized int pluginOf(Class<?> point, String kindId) {
+    private synchronized int pluginOf(Class<?> point, String kindName) {
         Map<String, Class<?>> owners = declarers.get(point);
-        Class<?> declarer = owners == null ? null : owners.get(kindId);
+        Class<?> declarer = owners == null ? null : owners.get(kindName);
         if (declarer == null || pluginLocations.isEmpty()) {
             return -1;
         }

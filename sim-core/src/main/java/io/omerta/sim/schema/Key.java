@@ -15,22 +15,6 @@ public final class Key<T> {
     private final @Nullable YamlNode defaultNode;
     private final String defaultText;
     private final String prose;
-    private final Versions versions;
-
-    /** @param later the default from the version {@code laterFrom} on */
-    private record Versions(int first, int last, String hint, int laterFrom, @Nullable YamlNode later) {
-        static final Versions ALL = new Versions(1, Integer.MAX_VALUE, "", Integer.MAX_VALUE, null);
-    }
-
-    private Key(Key<T> key, String note, Versions versions) {
-        this.name = key.name;
-        this.type = key.type;
-        this.required = key.required;
-        this.defaultNode = key.defaultNode;
-        this.defaultText = key.defaultText;
-        this.prose = key.prose + " " + note;
-        this.versions = versions;
-    }
 
     private Key(
             String name,
@@ -45,7 +29,6 @@ public final class Key<T> {
         this.defaultNode = defaultNode;
         this.defaultText = defaultText;
         this.prose = prose;
-        this.versions = Versions.ALL;
     }
 
     /** A key that must be given. */
@@ -69,50 +52,6 @@ public final class Key<T> {
      */
     public static <T> Key<T> optional(String name, SchemaNode<T> type, String absence, String prose) {
         return new Key<>(name, type, false, null, absence, prose);
-    }
-
-    /**
-     * The same key, which later versions of the language refuse. There it has no value, not even its default.
-     *
-     * @param hint why it has no meaning there
-     */
-    public Key<T> upToVersion(int last, String hint) {
-        return new Key<>(
-                this,
-                "Up to schema_version " + last + ".",
-                new Versions(versions.first, last, hint, versions.laterFrom, versions.later));
-    }
-
-    /** The same key, which earlier versions of the language refuse. There it has no value, not even its default. */
-    public Key<T> fromVersion(int first) {
-        return new Key<>(
-                this,
-                "From schema_version " + first + ".",
-                new Versions(first, versions.last, versions.hint, versions.laterFrom, versions.later));
-    }
-
-    /** The same key, with another default in later versions of the language. */
-    public Key<T> withDefaultFrom(int version, String defaultYaml) {
-        return new Key<>(
-                this,
-                "From schema_version " + version + " the default is " + defaultYaml + ".",
-                new Versions(versions.first, versions.last, versions.hint, version, parse(defaultYaml)));
-    }
-
-    boolean existsIn(int version) {
-        return version >= versions.first && version <= versions.last;
-    }
-
-    /** The next step for a text that gives the key in a version without it. */
-    String versionHint(int version) {
-        return version < versions.first
-                ? "remove it, or set schema_version: " + versions.first
-                : versions.hint + "; remove it, or set schema_version: " + versions.last;
-    }
-
-    @Nullable
-    YamlNode defaultNodeIn(int version) {
-        return version >= versions.laterFrom ? versions.later : defaultNode;
     }
 
     public String name() {

@@ -54,8 +54,7 @@ public record NamedFile<T>(String noun, String folder, List<String> shipped, Sch
             reading.files().used(name, text);
         }
         Names names = new Names(reading.problems());
-        Reading inside = new Reading(
-                noun, "", reading.version(), reading.files(), reading.extensions(), reading.problems(), names);
+        Reading inside = new Reading(noun, "", reading.files(), reading.extensions(), reading.problems(), names);
         YamlNode tree = reading.files().tree(name, text, noun, inside);
         SchemaNode.Bound<T> bound = tree == null ? null : root.read(tree, inside);
         names.checkReferences();

@@ -149,7 +149,7 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
 
     /** A stored scenario has every default written out; those were not supplied by anyone. */
     private static boolean isDefault(Key<?> key, @Nullable Resolved given, Reading reading) {
-        YamlNode usual = key.defaultNodeIn(reading.version());
+        YamlNode usual = key.defaultNode();
         if (usual == null) {
             return false;
         }
@@ -160,7 +160,6 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
                         new Reading(
                                 reading.what(),
                                 key.name(),
-                                reading.version(),
                                 reading.files(),
                                 reading.extensions(),
                                 ignored,
@@ -277,17 +276,8 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
 
     private <V> boolean readKey(Key<V> key, YamlNode.Mapping mapping, Fields fields, Map<String, Resolved> resolved) {
         YamlNode.Entry entry = mapping.find(key.name());
-        Reading reading = fields.reading();
-        if (!key.existsIn(reading.version())) {
-            if (entry != null) {
-                reading.problem(
-                        entry.keySpan(),
-                        reading.at(key.name()).label() + " has no meaning in schema_version " + reading.version(),
-                        key.versionHint(reading.version()));
-            }
-            return entry == null;
-        }
-        YamlNode value = entry == null ? key.defaultNodeIn(reading.version()) : entry.value();
+
+        YamlNode value = entry == null ? key.defaultNode() : entry.value();
         if (value == null) {
             if (key.isRequired()) {
                 missing(key, mapping, fields.reading());

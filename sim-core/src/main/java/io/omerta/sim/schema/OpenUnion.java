@@ -22,10 +22,10 @@ public record OpenUnion<T, E extends Extension<T>>(String noun, String tag, Clas
         UnionSchema<T> union = in(reading.extensions());
         YamlNode.Entry named = node instanceof YamlNode.Mapping mapping ? mapping.find(tag) : null;
         UnionSchema.Kind<?> kind = named != null && named.value() instanceof YamlNode.Scalar name
-                ? union.kind(name.text(), reading.version())
+                ? union.kinds().get(name.text())
                 : null;
         if (kind != null) {
-            reading.extensions().pluginsOf(point, kind.id()).forEach(reading.notes()::usePlugin);
+            reading.extensions().pluginsOf(point, kind.name()).forEach(reading.notes()::usePlugin);
         }
         return union.read(node, reading);
     }

@@ -9,7 +9,6 @@ import io.omerta.sim.schema.text.YamlNode;
  *
  * @param what what is read, such as "scenario"; names its top level in messages
  * @param path dotted path of the value at hand; empty at the top
- * @param version of the language that the text is written in
  * @param files the files that the text names
  * @param extensions what can be named beside what is declared in place
  * @param problems everything wrong so far
@@ -19,28 +18,21 @@ import io.omerta.sim.schema.text.YamlNode;
 public record Reading(
         String what,
         String path,
-        int version,
         NamedFiles files,
         Extensions extensions,
         Problems problems,
         Names names,
         InputNotes notes) {
     /** With notes of its own. */
-    public Reading(
-            String what,
-            String path,
-            int version,
-            NamedFiles files,
-            Extensions extensions,
-            Problems problems,
-            Names names) {
-        this(what, path, version, files, extensions, problems, names, new InputNotes());
+    public Reading(String what, String path, NamedFiles files, Extensions extensions, Problems problems, Names names) {
+
+        this(what, path, files, extensions, problems, names, new InputNotes());
     }
 
     /** The reading of a value below this one. */
     Reading at(String segment) {
         String below = path.isEmpty() || segment.startsWith("[") ? path + segment : path + "." + segment;
-        return new Reading(what, below, version, files, extensions, problems, names, notes);
+        return new Reading(what, below, files, extensions, problems, names, notes);
     }
 
     /** What messages call the value at hand. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param noun what it is, with its article
  * @param tag the key that names the kind
- * @param kinds each kind by its name, and its version if it is not the first; in the order to show
+ * @param kinds each kind by its name; in the order to show
  */
 public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends T>> kinds) implements SchemaNode<T> {
     public UnionSchema {
@@ -28,29 +28,19 @@ public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends
      * @param name what the tag says
      * @param prose what the kind is
      * @param schema its keys, without the one that names the kind
-     * @param version the version of the language from which on the name means this kind
      */
-    public record Kind<T>(String name, String prose, ObjectSchema<T> schema, int version) {
-        /** A kind of the first version of the language, and of those after it. */
-        public Kind(String name, String prose, ObjectSchema<T> schema) {
-            this(name, prose, schema, 1);
-        }
+    public record Kind<T>(String name, String prose, ObjectSchema<T> schema) {
 
         /** A kind with these keys; the binder makes the value once none of them has a problem. */
         public static <T> Kind<T> of(String name, String prose, List<Key<?>> keys, Function<Fields, T> binder) {
             return new Kind<>(name, prose, ObjectSchema.of(name, keys, binder));
-        }
-
-        /** What tells it from all others. */
-        String id() {
-            return version == 1 ? name : name + "@" + version;
         }
     }
 
     /** A union of kinds in the order given. */
     public static <T> UnionSchema<T> of(String noun, String tag, List<Kind<? extends T>> kinds) {
         Map<String, Kind<? extends T>> byName = new LinkedHashMap<>();
-        kinds.forEach(kind -> byName.put(kind.id(), kind));
+        kinds.forEach(kind -> byName.put(kind.name(), kind));
         return new UnionSchema<>(noun, tag, byName);
     }
 
@@ -76,7 +66,7 @@ public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends
                     "one of " + String.join(", ", names()));
             return null;
         }
-        Kind<? extends T> kind = kind(scalar.text(), reading.version());
+        Kind<? extends T> kind = kinds.get(scalar.text());
         if (kind == null) {
             reading.problem(
                     scalar.span(),
@@ -89,22 +79,8 @@ public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends
         return bound == null ? null : new Bound<>(bound.value(), bound.resolved());
     }
 
-    /** The kind that a name means in a version of the language, or null. */
-    @Nullable
-    Kind<? extends T> kind(String name, int version) {
-        Kind<? extends T> found = null;
-        for (Kind<? extends T> kind : kinds.values()) {
-            if (kind.name().equals(name)
-                    && kind.version() <= version
-                    && (found == null || kind.version() > found.version())) {
-                found = kind;
-            }
-        }
-        return found;
-    }
-
     private List<String> names() {
-        return kinds.values().stream().<String>map(Kind::name).distinct().toList();
+        return List.copyOf(kinds.keySet());
     }
 
     @Override
@@ -123,8 +99,7 @@ public record UnionSchema<T>(String noun, String tag, Map<String, Kind<? extends
             alternative.put("properties", properties);
             alternatives.add(alternative);
         });
-        // Of kinds that share a name, the version tells which is meant; a text may fit several.
-        return schema.putList(alternatives.size() > names().size() ? "anyOf" : "oneOf", alternatives);
+        return schema.putList("oneOf", alternatives);
     }
 
     @Override

@@ -10,9 +10,6 @@ public interface Reporting {
     /** Of a model whose output is always the same. */
     Reporting NONE = new Reporting() {};
 
-    /** Says which outputs the scenario's version has. */
-    default void follow(Outputs outputs) {}
-
     /** Asks for the table of rentals while they end: first the names of its columns, then its rows. */
     default void listRentals(Consumer<List<String>> rows) {}
 

@@ -109,7 +109,7 @@ public final class ChallengeLoader {
         Problems problems = new Problems();
         NamedFile<Challenge> kind = ChallengeSchema.FILE;
         Reading reading = new Reading(
-                kind.noun(), "", 3, new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
+                kind.noun(), "", new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
         YamlNode tree = parser.apply(reading);
         SchemaNode.Bound<Challenge> bound = tree == null ? null : ChallengeSchema.ROOT.read(tree, reading);
         Refusal.ofAny(problems);

@@ -17,15 +17,14 @@ import java.util.TreeMap;
 record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
     static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE);
 
-    private record Version(int number, ChangedTransactions base, List<Flaw.Patch> patches) {}
+    private record Version(ChangedTransactions base, List<Flaw.Patch> patches) {}
 
     private static final Map<Version, List<TransactionSpec>> COMPILED =
             Collections.synchronizedMap(new RecentlyUsed<>(16));
 
     @Override
-    public List<TransactionSpec> with(int protocolVersion, List<Flaw> planted) {
+    public List<TransactionSpec> with(List<Flaw> planted) {
         Version version = new Version(
-                protocolVersion,
                 base,
                 planted.stream()
                         .distinct()
@@ -48,10 +47,9 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
             changed = patched(ChangedTransactions.NONE, version.patches());
         }
         return ProtocolParameters.compile(
-                        version.number(),
                         ProtocolChanges.checked(changed),
                         new TreeMap<>(),
-                        ShippedTransactions.ofVersion(version.number()).size())
+                        ShippedTransactions.ofVersion(3).size())
                 .known();
     }
 

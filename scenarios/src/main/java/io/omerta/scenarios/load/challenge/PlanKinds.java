@@ -1,8 +1,5 @@
 package io.omerta.scenarios.load.challenge;
 
-import io.omerta.protocol.language.tree.TransactionId;
-import io.omerta.protocol.transaction.ChangedTransactions;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.load.session.ProtocolChanges;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Declares an attack plan as a workload. The keys of its moves follow from {@link MoveKind}. */
@@ -113,31 +109,10 @@ public final class PlanKinds implements WorkloadKinds {
         return fallback == null ? "as described" : field.written(fallback).toString();
     }
 
-    /** A plan would hold against a change that no node runs.  */
-    private static void checkChanges(Fields fields, ChangedTransactions changes) {
-        ProtocolChanges.ofVersion3(changes); // refuses an error now, and not in the run
-
-        List<ShippedTransactions> running = ShippedTransactions.ofVersion(3);
-        for (ShippedTransactions transaction : ShippedTransactions.values()) {
-            int version = TransactionId.version(transaction.id());
-            if (!running.contains(transaction)
-                    && changes.filesOfVersion(version)
-                            .contains(transaction.source().name())) {
-                fields.problem(
-                        CHANGES,
-                        "protocol v3 does not run transaction " + transaction.id(),
-                        "change one of "
-                                + running.stream().map(ShippedTransactions::id).collect(Collectors.joining(", ")));
-            }
-        }
-    }
-
     private static PlanSpec bind(Fields fields) {
         ProtocolChanges.Changed changed = fields.find(CHANGES);
         Challenge challenge = fields.get(CHALLENGE).withFlaws(fields.get(WITHOUT));
-        if (changed != null) {
-            checkChanges(fields, changed.changes());
-        }
+
         List<Placed> moves = fields.get(MOVES);
         Plan plan = new Plan(moves.stream().map(Placed::move).toList());
         List<String> refusals = challenge.refusals(plan);

@@ -146,13 +146,7 @@ public record TaskFile(
                 path,
                 Span.whole(Source.argument(path)),
                 new Reading(
-                        "task",
-                        "",
-                        3,
-                        new FilesBeside(Path.of("")),
-                        Extensions.shipped(),
-                        problems,
-                        new Names(problems)));
+                        "task", "", new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems)));
         Refusal.ofAny(problems);
         return Objects.requireNonNull(task);
     }

@@ -110,11 +110,6 @@ public final class DepartureSchema {
                                     List.of(EVERY),
                                     fields -> new Departure.Whitewash(fields.get(EVERY)))),
                     new Kind<Departure>(
-                            "equivocate",
-                            "As a witness, the node reports sufficient funds to half of the peers and insufficient funds"
-                                    + " to the rest.",
-                            ObjectSchema.of("an equivocation", List.of(), fields -> new Departure.Equivocate())),
-                    new Kind<Departure>(
                             "fork",
                             "As a consumer, the node alternates its locks between two chains, and shows one to each half"
                                     + " of the peers.",

@@ -1,9 +1,6 @@
 package io.omerta.scenarios.load.session;
 
-import io.omerta.protocol.money.MoneyRule;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.v3.node.TrustLimits;
-import io.omerta.protocol.v3.statement.Network;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.schema.BooleanSchema;
@@ -21,7 +18,6 @@ import io.omerta.sim.schema.UnionSchema;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Declares the club workload. */
 final class ClubSchema {
@@ -57,33 +53,16 @@ final class ClubSchema {
             chance("expulsion", "0", "the steward wants to expel a member, if the others stay linked");
     private static final Key<Double> HANDOVER =
             chance("handover", "0", "the steward wants to hand the member list over to a member");
-    private static final Key<Boolean> MEMBER_LIST = Key.withDefault(
-            "member_list",
-            new BooleanSchema(),
-            "true",
-            "Whether the first founder admits each member to a signed member list.");
     private static final Key<Boolean> OWNERS_INTERVENE = Key.withDefault(
             "owners_intervene",
             new BooleanSchema(),
             "false",
-            "Whether an owner trusts a connected member once the node has warned for two days that it knows none of its neighbours."
-                    + " In v3: whether two clubs in three replace witnesses and stewards that are gone.");
+            "Whether two clubs in three replace witnesses and stewards that are gone.");
     private static final Key<ClubSpec.FormerKeys> FORMER_KEYS = Key.withDefault(
             "former_keys_admit",
             ChoiceSchema.of(ClubSpec.FormerKeys.class),
             "listed",
             "Whom a network key lets in after an expulsion has replaced it. Nodes admit listed members; the other values are controls.");
-    private static final Key<Long> CHAIN_GOSSIP = Key.withDefault(
-            "chain_gossip",
-            new QuantitySchema(Dimension.DURATION, 15 * VirtualTime.SECOND, VirtualTime.HOUR, false),
-            "10 min",
-            "Time between announcements of a node's chain, which only restores read. A live node's 15 s make a run several times slower.");
-
-    private static final Key<Long> VERSION = Key.optional(
-            "version",
-            new IntegerSchema(2, 3),
-            "3 with schema_version 3, otherwise 2",
-            "Protocol version of the nodes. A variant may set the other one, to compare.");
 
     private static final Key<Double> SEPARATION = chance(
             "separation", "0", "up to half of the members are away, or cut off from the others, for 15 to 60 days");
@@ -106,7 +85,7 @@ final class ClubSchema {
                             fields.get(ROLLBACK),
                             fields.get(WRONG_CLOCK))),
             "none",
-            "Further mishaps, for protocol v3.");
+            "Further mishaps.");
 
     private static final Key<Double> NEWCOMER_GRANT =
             chance("newcomer_grant", "0", "a newcomer is admitted with the founders' 100 cr, and so can be a witness");
@@ -115,14 +94,14 @@ final class ClubSchema {
     private static final Key<ClubSpec.Ledger> LEDGER = Key.optional(
             "ledger",
             ObjectSchema.of(
-                    "protocol v3 settings",
+                    "ledger settings",
                     List.of(NEWCOMER_GRANT, LedgerSchema.MEMBER_TRUST, LedgerSchema.WITHOUT),
                     fields -> new ClubSpec.Ledger(
                             fields.get(NEWCOMER_GRANT),
                             fields.get(LedgerSchema.MEMBER_TRUST),
                             fields.get(LedgerSchema.WITHOUT))),
             "the defaults of its keys",
-            "Settings for the ledger of protocol v3.");
+            "Settings for the ledger .");
 
     static final UnionSchema.Kind<ClubSpec> KIND = new UnionSchema.Kind<>(
             "club",
@@ -141,13 +120,11 @@ final class ClubSchema {
                                     POWER_CUT,
                                     EXPULSION,
                                     HANDOVER,
-                                    MEMBER_LIST,
                                     OWNERS_INTERVENE,
                                     FORMER_KEYS,
                                     MeteredSchema.GRACE,
                                     MeteredSchema.WITHOUT,
-                                    CHAIN_GOSSIP,
-                                    VERSION,
+                                    MeteredSchema.VERSION,
                                     HARDSHIPS,
                                     LEDGER),
                             ClubSchema::bind)
@@ -161,27 +138,7 @@ final class ClubSchema {
 
     private static void check(Fields fields) {
         MeteredSchema.checkGrace(fields);
-        if (version(fields) == 3) {
-            checkVersion3(fields);
-        } else if (!Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE)
-                .equals(ClubSpec.Hardships.NONE)) {
-            fields.problem(
-                    HARDSHIPS, "only a club of protocol v3 has hardships", "remove them, or set workload.version to 3");
-        } else if (!Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER)
-                .without()
-                .isEmpty()) {
-            fields.problem(
-                    LEDGER,
-                    "ledger.without turns off rules of protocol v3, and this club runs v2",
-                    "use workload.without, or set workload.version to 3");
-        }
-        for (Key<Double> key : List.of(EXPULSION, HANDOVER)) {
-            Double chance = fields.find(key);
-            if (chance != null && chance > 0 && Objects.equals(false, fields.find(MEMBER_LIST))) {
-                fields.problem(
-                        key, "a club without a member list has no steward", "set it to 0, or member_list to true");
-            }
-        }
+
         int nodes = fields.reading().names().nodes();
         Long fewest = fields.find(MEMBERS);
         if (fewest != null && nodes > 0 && (nodes < fewest || nodes > ClubSpec.MEMBERS_MAX)) {
@@ -192,44 +149,8 @@ final class ClubSchema {
         }
     }
 
-    private static int version(Fields fields) {
-        Long given = fields.find(VERSION);
-        return given != null ? given.intValue() : Math.max(2, fields.reading().version());
-    }
-
-    private static void checkVersion3(Fields fields) {
-        LedgerSchema.refuseOfVersion2(
-                fields,
-                MEMBER_LIST,
-                Objects.equals(false, fields.find(MEMBER_LIST)),
-                "all money comes from admissions");
-        Long gossipNanos = fields.find(CHAIN_GOSSIP);
-        LedgerSchema.refuseOfVersion2(
-                fields,
-                CHAIN_GOSSIP,
-                gossipNanos != null && gossipNanos != 10 * VirtualTime.MINUTE,
-                "a restore does not read the node's chain");
-        List<MoneyRule> without = Objects.requireNonNullElse(fields.find(MeteredSchema.WITHOUT), List.of());
-        if (!LedgerSchema.SHARED_RULES.containsAll(without)) {
-            fields.problem(
-                    MeteredSchema.WITHOUT,
-                    "protocol v3 shares only these rules with v2: "
-                            + LedgerSchema.SHARED_RULES.stream()
-                                    .map(ChoiceSchema::word)
-                                    .collect(Collectors.joining(", ")),
-                    "turn its own rules off in workload.ledger.without");
-        }
-        Long graceNanos = fields.find(MeteredSchema.GRACE);
-        if (graceNanos != null && graceNanos < Network.GRACE_DAYS_MIN * VirtualTime.DAY) {
-            fields.problem(
-                    MeteredSchema.GRACE,
-                    "the grace period of protocol v3 is at least " + Network.GRACE_DAYS_MIN + " days",
-                    "write " + Network.GRACE_DAYS_MIN + " d, or remove it");
-        }
-    }
-
     private static ClubSpec bind(Fields fields) {
-        int version = version(fields);
+
         return new ClubSpec(
                 fields.get(MEMBERS).intValue(),
                 fields.get(DAYS).intValue(),
@@ -243,18 +164,12 @@ final class ClubSchema {
                         fields.get(POWER_CUT),
                         fields.get(EXPULSION),
                         fields.get(HANDOVER)),
-                fields.get(MEMBER_LIST),
                 fields.get(OWNERS_INTERVENE),
                 fields.get(FORMER_KEYS),
                 (int) (fields.get(MeteredSchema.GRACE) / VirtualTime.DAY),
                 fields.get(MeteredSchema.WITHOUT),
-                fields.get(CHAIN_GOSSIP) / VirtualTime.MILLISECOND,
-                ProtocolParameters.compile(
-                        version,
-                        null,
-                        new TreeMap<>(),
-                        ShippedTransactions.ofVersion(version).size()),
+                ProtocolParameters.compile(null, new TreeMap<>(), ProtocolChanges.TRANSACTIONS.size()),
                 Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE),
-                version == 3 ? Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER) : null);
+                Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER));
     }
 }

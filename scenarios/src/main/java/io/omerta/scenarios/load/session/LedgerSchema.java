@@ -1,6 +1,5 @@
 package io.omerta.scenarios.load.session;
 
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.node.TrustLimits;
@@ -8,8 +7,6 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
 import io.omerta.sim.network.workload.LedgerSpec;
-import io.omerta.sim.network.workload.NodeGossip;
-import io.omerta.sim.network.workload.SessionsSpec.Metered;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
@@ -20,20 +17,15 @@ import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.TextSchema;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/** Declares the keys of protocol v3, and names those of v2 that have no meaning in it. */
+/** Declares the keys of the ledger. */
 public final class LedgerSchema {
-    /** The rules of v2 that govern a provider's trust limits, which v3 has too. */
-    public static final List<MoneyRule> SHARED_RULES =
-            List.of(MoneyRule.BOOK, MoneyRule.ALLOWANCE, MoneyRule.LASTING_LOSS);
 
     public static final Key<List<Rule>> WITHOUT = Key.withDefault(
             "without",
             new ListSchema<>("rules", ChoiceSchema.of(Rule.class), 0, Rule.values().length),
             "[]",
-            "Rules of protocol v3 to turn off, for control runs.");
+            "Rules of the ledger to turn off, for control runs.");
     public static final Key<Long> MEMBER_TRUST = Key.withDefault(
             "member_trust",
             new QuantitySchema(Dimension.DURATION, 0, 365 * VirtualTime.DAY, false),
@@ -75,7 +67,7 @@ public final class LedgerSchema {
     static final Key<LedgerSpec> LEDGER = Key.optional(
             "ledger",
             ObjectSchema.of(
-                            "protocol v3 settings",
+                            "ledger settings",
                             List.of(STEWARD, WITNESSES, ADMITTED, MEMBER_TRUST, BACKUPS, WITHOUT),
                             fields -> new LedgerSpec(
                                     fields.find(STEWARD),
@@ -86,21 +78,7 @@ public final class LedgerSchema {
                                     fields.get(BACKUPS)))
                     .checking(LedgerSchema::checkWitnesses),
             "the defaults of its keys",
-            "Settings for the ledger of protocol v3. The keys of \"metered\" apply too, except those of v2's ledger.");
-
-    private record OldKey(String name, Function<Metered, Object> value, String hint) {}
-
-    private static final List<OldKey> OF_VERSION_2 = List.of(
-            new OldKey(
-                    "with_witnesses",
-                    metered -> metered.members().withWitnesses(),
-                    "witnesses serve the whole network; name them in workload.ledger.witnesses"),
-            new OldKey(
-                    "witnesses_known_for",
-                    metered -> metered.members().provenNanos(),
-                    "the member list names the witnesses; see workload.ledger.witnesses"),
-            new OldKey("companions", Metered::companions, "a node needs no jury, and trades with whom it reaches"),
-            new OldKey("from", Metered::fromNanos, "a simulated v3 network does not begin with protocol v1"));
+            "Settings for the ledger.");
 
     private LedgerSchema() {}
 
@@ -126,52 +104,6 @@ public final class LedgerSchema {
                     WITNESSES,
                     "a network has at most " + Members.WITNESSES_MAX + " witnesses, its steward included",
                     "select fewer, such as {count: 6}");
-        }
-    }
-
-    /**
-     * Refuses a key of v2's ledger in a scenario of v3.
-     *
-     * @param isSet whether its value differs from the default, which a resolved scenario writes out
-     */
-    public static void refuseOfVersion2(Fields fields, Key<?> key, boolean isSet, String hint) {
-        refuse(fields, key, key.name(), isSet, hint);
-    }
-
-    private static void refuse(Fields fields, Key<?> at, String name, boolean isSet, String hint) {
-        if (isSet) {
-            fields.problem(
-                    at,
-                    fields.reading().label() + "." + name + " has no meaning in protocol v3",
-                    "remove it, or use version 2; in v3 " + hint);
-        }
-    }
-
-    /** Checks the keys of a sessions workload against its version. */
-    static void check(Fields fields) {
-        Long version = fields.find(MeteredSchema.VERSION);
-        Metered metered = fields.find(MeteredSchema.METERED);
-        if (version == null || version != 3 || metered == null) {
-            return;
-        }
-        for (OldKey key : OF_VERSION_2) {
-            boolean isSet = !key.value.apply(metered).equals(key.value.apply(Metered.USUAL));
-            refuse(fields, MeteredSchema.METERED, "metered." + key.name, isSet, key.hint);
-        }
-        refuse(
-                fields,
-                MeteredSchema.METERED,
-                "metered.gossip " + ChoiceSchema.word(metered.gossip()),
-                metered.gossip() != NodeGossip.STATEMENTS,
-                "nodes exchange statements, and no chains");
-        for (MoneyRule rule : metered.without()) {
-            refuse(
-                    fields,
-                    MeteredSchema.METERED,
-                    "metered.without " + ChoiceSchema.word(rule),
-                    !SHARED_RULES.contains(rule),
-                    "it takes " + SHARED_RULES.stream().map(ChoiceSchema::word).collect(Collectors.joining(", "))
-                            + ", and workload.ledger.without has the other rules");
         }
     }
 }

@@ -80,23 +80,11 @@ final class MembersSchema {
             "[]",
             "Nodes that are suspended outside common hours; overrides \"laptops\". A run starts on Monday at 00:00.");
 
-    static final Key<NodeSelector> WITH_WITNESSES = Key.withDefault(
-            "with_witnesses",
-            SelectorSchema.NODES,
-            "{fraction: 0}",
-            "Members whose locks name five witnesses, four of whom must sign the next lock. With a grace of 0, all do.");
-    static final Key<Long> PROVEN = Key.withDefault(
-            "witnesses_known_for",
-            QuantitySchema.durationAtLeast(0),
-            "24 h",
-            "How long a founder or newcomer listens to a member before it names that one as a witness."
-                    + " Members of an established network have done so before the run.");
-
     static final Key<NodeSelector> LISTED = Key.optional(
             "listed",
             SelectorSchema.NODES,
             "all but strangers and faulty nodes",
-            "Nodes on the member list, which every node holds from the start. One listed or trusted neighbour keeps a node online. {fraction: 0} is a network without a list.");
+            "Nodes on the member list, which every node holds from the start.  Steward and witnesses always are.");
 
     private MembersSchema() {}
 
@@ -148,12 +136,6 @@ final class MembersSchema {
     }
 
     static MembersSpec bind(Fields fields) {
-        return new MembersSpec(
-                fields.find(FOUNDERS),
-                fields.get(JOINS),
-                fields.get(OFFICE_HOURS),
-                fields.get(WITH_WITNESSES),
-                fields.get(PROVEN),
-                fields.find(LISTED));
+        return new MembersSpec(fields.find(FOUNDERS), fields.get(JOINS), fields.get(OFFICE_HOURS), fields.find(LISTED));
     }
 }

@@ -2,10 +2,10 @@ package io.omerta.scenarios.load.session;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
-import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionsSpec.Absence;
 import io.omerta.sim.network.workload.SessionsSpec.Machines;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
@@ -23,19 +23,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Declares what sessions of version 2 of the protocol have beside those of version 1. */
+/** Declares the members of a network, their locks and their machines. */
 public final class MeteredSchema {
-    /** By which version sessions are held; a scenario that does not say it has the one of its own language. */
-    public static final Key<Long> VERSION = Key.withDefault(
-            "version",
-            new IntegerSchema(1, 3),
-            "1",
-            "Protocol version of the sessions; by default that of \"schema_version\". A"
-                    + " variant may set another, to compare.");
 
-    /** Those that "required_properties" takes besides the two that v2 has too. */
-    public static final List<String> PROPERTIES_OF_VERSION_3 =
-            List.of("plain-sums", "money-conserved", "firm-payments-stay");
+    /** It is there so that a stored scenario says which protocol it ran. */
+    public static final Key<Long> VERSION =
+            Key.withDefault("version", new IntegerSchema(3, 3), "3", "Version of the protocol that the nodes run.");
 
     private enum Property {
         BOOKS_CONVERGE,
@@ -64,8 +57,8 @@ public final class MeteredSchema {
             "grace",
             new QuantitySchema(Dimension.DURATION, 0, MoneyTerms.GRACE_DAYS_MAX * VirtualTime.DAY, false),
             MoneyTerms.GRACE_DAYS + " d",
-            "Grace period: for how many whole days after the end of a lock its payments are still confirmed."
-                    + " The default is 0 with a cassette that was recorded before locks had one.");
+            "Grace period: for how many whole days after the end of a lock its payments are still confirmed. At least "
+                    + Network.GRACE_DAYS_MIN + " d.");
     private static final Key<List<String>> REQUIRED = Key.withDefault(
             "required_properties",
             new ListSchema<>(
@@ -73,12 +66,6 @@ public final class MeteredSchema {
             "[]",
             "Properties that take hours to judge. A run that is too short or too unstable for one omits it;"
                     + " if it is listed here, the run is inconclusive instead.");
-    private static final Key<NodeGossip> GOSSIP = Key.withDefault(
-            "gossip",
-            ChoiceSchema.of(NodeGossip.class),
-            "statements",
-            "What nodes gossip. \"statements\": locks and claims, as live nodes do. \"live\": chain heads and blocks too,"
-                    + " on which no payment depends. \"legacy\": without negotiated features; the default with an older cassette.");
     private static final Key<NodeSelector> LAPTOPS = Key.withDefault(
             "laptops", SelectorSchema.NODES, "{fraction: 0}", "Nodes that are suspended for a part of each day.");
     private static final Key<Long> AWAKE_HOURS = Key.withDefault(
@@ -86,11 +73,6 @@ public final class MeteredSchema {
             new IntegerSchema(1, 23),
             "8",
             "Hours a day that they are online, each from its own starting hour.");
-    private static final Key<Long> COMPANIONS = Key.withDefault(
-            "companions",
-            new IntegerSchema(0, 100),
-            "3",
-            "Jurors that must answer a node. A value other than 3 is also the number of trusted or listed neighbours that keep it online, instead of one. 0 is a control.");
 
     private static final Key<NodeSelector> METERS =
             Key.required("meters", SelectorSchema.NODES, "Five nodes that sign in the consumers' place.");
@@ -109,16 +91,14 @@ public final class MeteredSchema {
                     fields -> new Absence(fields.get(METERS), fields.get(AFTER), fields.get(LIMIT))),
             "consumers stay online",
             "Whether consumers go offline while their VMs run, and who signs for them. The session ends as usual.");
-    private static final Key<Long> FROM = Key.withDefault(
-            "from",
-            QuantitySchema.durationAtLeast(0),
-            "0 s",
-            "When the network switches to protocol v2. Sessions that began earlier finish under v1.");
+    private static final List<MoneyRule> TRUST_RULES =
+            List.of(MoneyRule.BOOK, MoneyRule.ALLOWANCE, MoneyRule.LASTING_LOSS);
+
     static final Key<List<MoneyRule>> WITHOUT = Key.withDefault(
             "without",
-            new ListSchema<>("rules", ChoiceSchema.of(MoneyRule.class), 0, MoneyRule.values().length),
+            new ListSchema<>("rules", ChoiceSchema.among(TRUST_RULES), 0, TRUST_RULES.size()),
             "[]",
-            "Ledger rules to turn off, for control runs.");
+            "Rules of a provider's trust limits to turn off, for control runs.");
 
     private static final Key<Long> BOOT = Key.withDefault(
             "boot", QuantitySchema.durationAtLeast(0), "35 s", "Time from the request until the VM serves.");
@@ -142,7 +122,7 @@ public final class MeteredSchema {
     static final Key<Metered> METERED = Key.withDefault(
             "metered",
             ObjectSchema.of(
-                            "protocol v2 settings",
+                            "settings of members and machines",
                             List.of(
                                     DEALT,
                                     STRANGERS,
@@ -152,25 +132,20 @@ public final class MeteredSchema {
                                     MembersSchema.JOINS,
                                     MembersSchema.LISTED,
                                     MembersSchema.OFFICE_HOURS,
-                                    MembersSchema.WITH_WITNESSES,
-                                    MembersSchema.PROVEN,
                                     LAPTOPS,
                                     AWAKE_HOURS,
-                                    COMPANIONS,
                                     AWAY,
-                                    FROM,
                                     WITHOUT,
                                     MACHINES,
                                     JobSchema.JOB,
-                                    REQUIRED,
-                                    GOSSIP),
+                                    REQUIRED),
                             MeteredSchema::bind)
                     .checking(fields -> {
                         checkGrace(fields);
                         MembersSchema.check(fields);
                     }),
             "{}",
-            "Settings for protocols v2 and v3, in which a VM is paid by the second.");
+            "The members, their locks and their VMs, which are paid by the second.");
 
     private MeteredSchema() {}
 
@@ -184,22 +159,27 @@ public final class MeteredSchema {
                 fields.get(LOCK_DURATION),
                 fields.get(LAPTOPS),
                 fields.get(AWAKE_HOURS).intValue(),
-                fields.get(COMPANIONS).intValue(),
                 fields.find(AWAY),
-                fields.get(FROM),
                 rules,
                 fields.find(MACHINES),
                 fields.find(JobSchema.JOB),
                 (int) (fields.get(GRACE) / VirtualTime.DAY),
                 MembersSchema.bind(fields),
-                fields.get(REQUIRED),
-                fields.get(GOSSIP));
+                fields.get(REQUIRED));
     }
 
     static void checkGrace(Fields fields) {
-        long nanos = orZero(fields.find(GRACE));
-        if (nanos % VirtualTime.DAY != 0) {
-            long days = nanos / VirtualTime.DAY;
+        Long nanos = fields.find(GRACE);
+        if (nanos == null) {
+            return;
+        }
+        long days = nanos / VirtualTime.DAY;
+        if (days < Network.GRACE_DAYS_MIN) {
+            fields.problem(
+                    GRACE,
+                    "the grace period is at least " + Network.GRACE_DAYS_MIN + " days",
+                    "write " + Network.GRACE_DAYS_MIN + " d or more, or remove it");
+        } else if (nanos % VirtualTime.DAY != 0) {
             fields.problem(
                     GRACE,
                     "the grace period is a whole number of days",

@@ -2,7 +2,6 @@ package io.omerta.scenarios.load.session;
 
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
-import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
 import io.omerta.sim.network.workload.SessionsSpec.Reach;
 import io.omerta.sim.schema.Fields;
@@ -10,25 +9,18 @@ import io.omerta.sim.schema.Key;
 import java.util.List;
 import java.util.Objects;
 
-/** Refuses settings of protocol v3 sessions that another setting would override, so that a run would not be the one that was asked for. */
+/** Refuses settings of sessions that another setting would override, so that a run would not be the one that was asked for. */
 final class OverriddenSettings {
     private OverriddenSettings() {}
 
     static void check(Fields fields) {
-        Long version = fields.find(MeteredSchema.VERSION);
+
         Metered metered = fields.find(MeteredSchema.METERED);
-        if (version == null || version < 3 || metered == null) {
+        if (metered == null) {
             return;
         }
         checkLength(fields, metered);
-        int graceDays = LedgerSpec.graceDays(metered.graceDays());
-        if (graceDays != metered.graceDays()) {
-            fields.problem(
-                    MeteredSchema.METERED,
-                    "metered.grace is " + metered.graceDays() + " d, but protocol v3 allows no less than " + graceDays
-                            + " d",
-                    "set metered.grace: " + graceDays + " d or more");
-        }
+
         NodeSelector laptops = metered.laptops();
         if (!laptops.equals(Metered.USUAL.laptops())
                 && metered.members().officeHours().stream()

@@ -5,10 +5,9 @@ import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.source.Diagnostic;
 import io.omerta.protocol.language.source.Severity;
-import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.transaction.ShippedTransactions;
-import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
@@ -20,8 +19,8 @@ import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,17 +39,8 @@ public final class ProtocolChanges {
      */
     public record Changed(ChangedTransactions changes, List<ProtocolModel> models) {}
 
-    /** Those that sessions of version 1 are made of, and all of version 2: its peers also ask and check each other by themselves. */
-    static final List<ShippedTransactions> TRANSACTIONS = List.of(
-            ShippedTransactions.ESCROW_LOCK,
-            ShippedTransactions.CABAL_ATTESTATION,
-            ShippedTransactions.SETTLEMENT,
-            ShippedTransactions.MONEY_LOCK,
-            ShippedTransactions.METERING,
-            ShippedTransactions.CLOSING,
-            ShippedTransactions.WORDS,
-            ShippedTransactions.EVIDENCE,
-            ShippedTransactions.WITNESS_HEALTH);
+    /** In the order of their ids. */
+    static final List<ShippedTransactions> TRANSACTIONS = ShippedTransactions.ofVersion(3);
 
     private static final int LONGEST_TEXT = 10_000;
     public static final int LONGEST_FILE = 1 << 20;
@@ -58,17 +48,7 @@ public final class ProtocolChanges {
     private static final Map<List<Change>, Changed> CHECKED = Collections.synchronizedMap(new RecentlyUsed<>(8));
 
     private static final Key<ShippedTransactions> TRANSACTION = Key.required(
-            "transaction",
-            new TextSchema(
-                            "the id of a transaction that nodes take part in",
-                            "0[0-2]|0[0-5]@2|0[2-4]@3",
-                            "\"00\"",
-                            null)
-                    .map(id -> Arrays.stream(ShippedTransactions.values())
-                            .filter(transaction -> transaction.id().equals(id))
-                            .findFirst()
-                            .orElseThrow()),
-            "The transaction whose file or imports contain the text, such as \"00@2\" in protocol v2. Protocol v3 runs 00@2, 01@2, 05@2, and 02@3 to 04@3.");
+            "transaction", new ChoiceSchema<>(byId()), "The transaction whose file or imports contain the text.");
     private static final Key<String> REPLACE = Key.optional(
             "replace",
             text("a text of the protocol file", "message.amount > 0"),
@@ -99,6 +79,12 @@ public final class ProtocolChanges {
 
     private ProtocolChanges() {}
 
+    private static Map<String, ShippedTransactions> byId() {
+        Map<String, ShippedTransactions> byId = new LinkedHashMap<>();
+        TRANSACTIONS.forEach(transaction -> byId.put(transaction.id(), transaction));
+        return byId;
+    }
+
     private static Change change(Fields fields) {
         String path = fields.find(FILE);
         if (path == null) {
@@ -118,12 +104,12 @@ public final class ProtocolChanges {
                 true);
     }
 
-    /** The meaning of changes that are known to compile. Only the transactions that they touch are read again. */
+    /** The meaning of changes that are known to compile.  */
     public static Changed checked(ChangedTransactions changes) {
         return new Changed(
                 changes,
                 TRANSACTIONS.stream()
-                        .map(transaction -> changes.touch(transaction)
+                        .map(transaction -> !changes.equals(ChangedTransactions.NONE)
                                 ? Objects.requireNonNull(
                                         changes.check(transaction).model(), transaction.id())
                                 : ShippedModels.of(transaction))
@@ -163,8 +149,8 @@ public final class ProtocolChanges {
         }
         List<ProtocolModel> models = new ArrayList<>();
         for (ShippedTransactions transaction : TRANSACTIONS) {
-            if (changes.stream().noneMatch(change -> version(change.transaction()) == version(transaction))) {
-                models.add(ShippedModels.of(transaction)); // the versions have no file in common
+            if (changes.isEmpty()) {
+                models.add(ShippedModels.of(transaction));
                 continue;
             }
             CheckedProtocol checked = changed.check(transaction);
@@ -181,34 +167,6 @@ public final class ProtocolChanges {
         Changed checked = new Changed(changed, List.copyOf(models));
         CHECKED.put(List.copyOf(changes), checked);
         return checked;
-    }
-
-    /**
-     * The transactions that nodes of protocol v3 know. Its own are checked only here, because a change that suits v2 need not suit them.
-     *
-     * @throws InvalidInputException if a change breaks one
-     */
-    public static List<ProtocolModel> ofVersion3(ChangedTransactions changes) {
-        boolean isChanged = !changes.filesOfVersion(2).isEmpty()
-                || !changes.filesOfVersion(3).isEmpty();
-        List<ProtocolModel> models = new ArrayList<>();
-        TRANSACTIONS.stream()
-                .filter(first -> version(first) == 1)
-                .map(ShippedModels::of)
-                .forEach(models::add);
-        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(3)) {
-            CheckedProtocol checked = isChanged ? changes.check(transaction) : null;
-            if (checked != null && checked.model() == null) {
-                throw new InvalidInputException(
-                        "with its changes, transaction " + transaction.id() + " has an error: " + firstError(checked));
-            }
-            models.add(checked == null ? ShippedModels.of(transaction) : Objects.requireNonNull(checked.model()));
-        }
-        return models;
-    }
-
-    private static int version(ShippedTransactions transaction) {
-        return TransactionId.version(transaction.id());
     }
 
     private static int lastOf(List<Change> changes, ShippedTransactions transaction) {

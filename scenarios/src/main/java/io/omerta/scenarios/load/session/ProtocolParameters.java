@@ -4,7 +4,6 @@ import io.omerta.protocol.explore.setup.ParameterText;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.model.Type;
-import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.transaction.ShippedTransactions;
@@ -22,15 +21,12 @@ import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares other values for parameters of the shipped transactions. */
@@ -47,23 +43,12 @@ public final class ProtocolParameters {
             new Form<>(Shape.TEXT, QuantitySchema.durationAtLeast(0).refine(ProtocolParameters::duration))));
 
     static final SchemaNode<Map<String, Given>> SCHEMA =
-            new MapSchema<>(Names.Kind.PARAMETER, "WITNESS_COUNT", VALUE).refine(ProtocolParameters::check);
+            new MapSchema<>(Names.Kind.PARAMETER, "RECEIPT_EVERY", VALUE).refine(ProtocolParameters::check);
 
     private ProtocolParameters() {}
 
     private static List<ProtocolModel> models() {
-        return Stream.concat(ProtocolChanges.TRANSACTIONS.stream(), ShippedTransactions.ofVersion(3).stream())
-                .distinct()
-                .map(ShippedModels::of)
-                .toList();
-    }
-
-    /** Without reading those of later versions. */
-    private static List<ProtocolModel> models(int version) {
-        return ProtocolChanges.TRANSACTIONS.stream()
-                .filter(transaction -> TransactionId.version(transaction.id()) <= version)
-                .map(ShippedModels::of)
-                .toList();
+        return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
     }
 
     private static @Nullable Given duration(long nanos, YamlNode node, Reading reading) {
@@ -124,29 +109,19 @@ public final class ProtocolParameters {
     /**
      * The transactions with those values.
      *
-     * @param version of the protocol, whose parameters are meant; who takes part in the second knows the first as well
      * @param changed the transactions, if the scenario changes them; null if they are as shipped
      * @param count how many of them nodes take part in, from 00 on
      */
     public static SessionProtocol compile(
-            int version, ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
-        ChangedTransactions changes = changed == null ? ChangedTransactions.NONE : changed.changes();
-        List<ProtocolModel> models = version == 3
-                ? ProtocolChanges.ofVersion3(changes)
-                : changed != null ? changed.models() : models(version);
-        Predicate<ProtocolModel> isOwn = model -> version(model) == version || (version == 3 && version(model) == 2);
-        List<TransactionSpec> transactions = models.stream()
-                .filter(model -> version(model) <= version)
-                .map(model -> CompiledModels.of(model, isOwn.test(model) ? own(model, given) : new TreeMap<>()))
-                .toList();
-        Set<String> unused = new LinkedHashSet<>(given.keySet());
-        models.stream().filter(isOwn).forEach(model -> model.parameters()
-                .forEach(parameter -> unused.remove(parameter.name())));
-        return new SessionProtocol(transactions, count, changes, List.copyOf(unused));
-    }
-
-    private static int version(ProtocolModel model) {
-        return TransactionId.version(model.id());
+            ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
+        List<TransactionSpec> transactions = new ArrayList<>();
+        // A peer cannot be built without these.
+        ShippedTransactions.ofVersion(1)
+                .subList(0, 3)
+                .forEach(first -> transactions.add(CompiledModels.of(ShippedModels.of(first), new TreeMap<>())));
+        (changed == null ? models() : changed.models())
+                .forEach(model -> transactions.add(CompiledModels.of(model, own(model, given))));
+        return new SessionProtocol(transactions, count, changed == null ? ChangedTransactions.NONE : changed.changes());
     }
 
     /** Those of the values that a transaction has a parameter for. */

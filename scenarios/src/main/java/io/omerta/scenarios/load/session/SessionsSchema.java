@@ -1,7 +1,6 @@
 package io.omerta.scenarios.load.session;
 
 import io.omerta.protocol.session.Engine;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
 import io.omerta.sim.network.region.NodePopulation;
@@ -11,7 +10,6 @@ import io.omerta.sim.network.session.wire.Tampering;
 import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.network.workload.SessionsSpec.Accounts;
 import io.omerta.sim.network.workload.SessionsSpec.Faulty;
 import io.omerta.sim.network.workload.SessionsSpec.Lock;
 import io.omerta.sim.network.workload.SessionsSpec.Reach;
@@ -20,7 +18,6 @@ import io.omerta.sim.network.workload.SessionsSpec.Signing;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
-import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
@@ -42,52 +39,35 @@ import org.jspecify.annotations.Nullable;
 
 /** Declares the sessions workload. */
 public final class SessionsSchema {
-    public static final int USUAL_ACQUAINTANCES = 16;
-    public static final int USUAL_AGE_DAYS = 120;
-
-    private static final long THREE_HOURS_NANOS = 3 * 3_600_000_000_000L;
-
-    /** No block is from before 1970, and clocks show November 2023 when a run begins. */
-    private static final long OLDEST_NANOS = 19_675 * 86_400_000_000_000L;
 
     private static final Key<NodeSelector> CONSUMERS =
             Key.withDefault("consumers", SelectorSchema.NODES, "all", "Nodes that start random sessions.");
     private static final Key<NodeSelector> PROVIDERS =
             Key.withDefault("providers", SelectorSchema.NODES, "all", "Nodes that provide VMs.");
-    private static final Key<NodeSelector> WITNESSES =
-            Key.withDefault("witnesses", SelectorSchema.NODES, "all", "Nodes that providers are acquainted with.");
-    private static final Key<Long> ACQUAINTANCES = Key.withDefault(
-            "acquaintances",
-            new IntegerSchema(1, 200),
-            Integer.toString(USUAL_ACQUAINTANCES),
-            "Witnesses that each provider has recorded on its chain; its cabals are drawn among them.");
     private static final Key<Long> PROVIDERS_KNOWN = Key.withDefault(
             "providers_known",
             new IntegerSchema(1, 200),
             "3",
-            "Providers that each consumer has recorded on its chain and deals with, beside those that a lock names.");
+            "Providers that each consumer deals with, beside those that a lock names.");
     private static final Key<List<NodeSelector>> COMMUNITIES = Key.withDefault(
             "communities",
             new ListSchema<>("groups of nodes", SelectorSchema.NODES, 0, 100),
             "[]",
-            "Groups of nodes that know no member of another group, so their cabals share no witness. A"
-                    + " node in no group may know any node.");
+            "Groups of nodes that know no member of another group. A" + " node in no group may know any node.");
     private static final Key<Long> SHUFFLED = Key.withDefault(
             "shuffled_up_to",
             new IntegerSchema(0, NodePopulation.MOST_NODES),
             Integer.toString(Roles.SHUFFLED_MAX),
-            "Up to this many candidates, acquaintances and providers are drawn by shuffling; above it, by"
+            "Up to this many candidates, providers are drawn by shuffling; above it, by"
                     + " constant-time sampling. The distribution is the same, but the trace differs.");
     private static final Key<Roles> ROLES = Key.withDefault(
             "roles",
             ObjectSchema.of(
                     "roles",
-                    List.of(CONSUMERS, PROVIDERS, WITNESSES, ACQUAINTANCES, PROVIDERS_KNOWN, COMMUNITIES, SHUFFLED),
+                    List.of(CONSUMERS, PROVIDERS, PROVIDERS_KNOWN, COMMUNITIES, SHUFFLED),
                     fields -> new Roles(
                             fields.get(CONSUMERS),
                             fields.get(PROVIDERS),
-                            fields.get(WITNESSES),
-                            fields.get(ACQUAINTANCES).intValue(),
                             fields.get(PROVIDERS_KNOWN).intValue(),
                             fields.get(COMMUNITIES),
                             fields.get(SHUFFLED).intValue())),
@@ -96,12 +76,6 @@ public final class SessionsSchema {
 
     private static final Key<Long> BALANCE =
             Key.withDefault("balance", QuantitySchema.moneyAtLeast(0), "100 cr", "Initial balance of each node.");
-    private static final Key<Long> AGE = Key.withDefault(
-            "age",
-            new QuantitySchema(Dimension.DURATION, THREE_HOURS_NANOS, OLDEST_NANOS, false),
-            USUAL_AGE_DAYS + " d",
-            "Age of every node at the start. In protocol v1 the trust score grows with it. Protocol v2 ignores"
-                    + " age; its newcomers are \"metered.strangers\".");
 
     static final Key<Long> SESSIONS = Key.withDefault(
             "sessions",
@@ -153,9 +127,7 @@ public final class SessionsSchema {
             "until",
             ChoiceSchema.of(Reach.class),
             "settlement",
-            "The last stage of a session: the lock (released at expiry, or in protocol v2 closed without"
-                    + " payment); the attestation of the VM's running time, which needs a duration of the run; or the"
-                    + " settlement, which pays for it.");
+            "The last stage of a session: the lock, which is then closed without payment, or the settlement. With attestation, progress asks only for the end of service.");
     static final Key<Long> SESSION_DURATION = Key.withDefault(
             "session_duration", QuantitySchema.durationAtLeast(1), "10 min", "How long a consumer uses a VM.");
     private static final Key<Signing> SIGNER = Key.withDefault(
@@ -188,17 +160,8 @@ public final class SessionsSchema {
             "the same protocol files as other nodes",
             "Text replacements in the built-in protocol files that these nodes run.");
 
-    private static final Key<Long> INVENTED_SESSIONS = Key.withDefault(
-            "invented_sessions",
-            new IntegerSchema(0, 3_650),
-            "0",
-            "Fabricated sessions on each one's chain as a provider: one day-long session per day since it met its"
-                    + " acquaintances, with Sybil consumers and witnesses. They inflate trust scores that are read from"
-                    + " chains.");
-
     /** Nodes as written; what they run depends on the parameters of the scenario. */
-    private record FaultyNodes(
-            NodeSelector nodes, Behaviour behaviour, ProtocolChanges.@Nullable Changed changed, int inventedSessions) {}
+    private record FaultyNodes(NodeSelector nodes, Behaviour behaviour, ProtocolChanges.@Nullable Changed changed) {}
 
     private static final Key<List<FaultyNodes>> FAULTY = Key.withDefault(
             "faulty",
@@ -206,12 +169,9 @@ public final class SessionsSchema {
                     "groups of nodes",
                     ObjectSchema.of(
                             "faulty nodes",
-                            List.of(FAULTY_NODES, BEHAVIOUR, FAULTY_CHANGES, INVENTED_SESSIONS),
+                            List.of(FAULTY_NODES, BEHAVIOUR, FAULTY_CHANGES),
                             fields -> new FaultyNodes(
-                                    fields.get(FAULTY_NODES),
-                                    fields.get(BEHAVIOUR),
-                                    fields.find(FAULTY_CHANGES),
-                                    fields.get(INVENTED_SESSIONS).intValue())),
+                                    fields.get(FAULTY_NODES), fields.get(BEHAVIOUR), fields.find(FAULTY_CHANGES))),
                     0,
                     100),
             "[]",
@@ -273,36 +233,21 @@ public final class SessionsSchema {
                     List.of(VICTIMS, BY),
                     fields -> new SessionsSpec.Eclipse(fields.get(VICTIMS), fields.get(BY))),
             "nobody",
-            "An eclipse attack, which replaces the victims' overlay links. It applies to peers that"
-                    + " learn by gossip; configure the attackers' behaviour separately.");
-
-    private static final Key<SessionsSpec.Knowledge> KNOWLEDGE = Key.withDefault(
-            "knowledge",
-            ChoiceSchema.of(SessionsSpec.Knowledge.class),
-            "given",
-            "How nodes learn about each other. given: once, from the scenario (fastest). current: as if gossip"
-                    + " were instant, so providers can spend earnings and gain trust scores. gossip: from overlay neighbours"
-                    + " and chains, like live nodes. own: only from their own sessions, for comparison. With gossip and own"
-                    + " the run needs a duration.");
+            "An eclipse attack, which replaces the victims' overlay links. Configure the attackers' behaviour separately.");
 
     private static final Key<SessionsSpec.Delivery> DELIVERY = Key.withDefault(
             "delivery",
             ChoiceSchema.of(SessionsSpec.Delivery.class),
-            "once",
-            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated). The default in protocol v3 is repeated.");
+            "repeated",
+            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated). ");
     static final Key<Double> PER_DAY = Key.withDefault(
             "per_day",
             new NumberSchema(new Range(0, true, 100, true)),
             "0",
             "Sessions that each consumer begins on a day, on average: drawn at midnight, and settled by the next. For"
-                    + " runs of months and years, with \"knowledge: current\".");
+                    + " runs of months and years.");
     private static final Key<Long> DAYS =
             Key.withDefault("days", new IntegerSchema(1, 36_500), "30", "Number of days with such sessions.");
-    private static final Key<Boolean> DAILY_MODEL = Key.withDefault(
-            "daily_model",
-            new BooleanSchema(),
-            "false",
-            "Whether the daily economic model also runs the same sessions under the same rules, for comparison.");
 
     static final UnionSchema.Kind<SessionsSpec> KIND = new UnionSchema.Kind<>(
             "sessions",
@@ -313,7 +258,6 @@ public final class SessionsSchema {
                                     MeteredSchema.VERSION,
                                     ROLES,
                                     BALANCE,
-                                    AGE,
                                     SESSIONS,
                                     LAW,
                                     INTERVAL,
@@ -329,21 +273,17 @@ public final class SessionsSchema {
                                     CHECK_ONE_IN,
                                     ENGINE,
                                     TRACE,
-                                    KNOWLEDGE,
                                     WIRE,
                                     OPENINGS_GIVE_WAY,
                                     ECLIPSE,
                                     DELIVERY,
                                     PER_DAY,
                                     DAYS,
-                                    DAILY_MODEL,
                                     MeteredSchema.METERED,
                                     LedgerSchema.LEDGER),
                             SessionsSchema::bind)
-                    .checking(LedgerSchema::check)
                     .checking(SessionsSchema::checkSteward)
-                    .checking(OverriddenSettings::check)
-                    .checking(SessionsSchema::checkReachOfWholePeers));
+                    .checking(OverriddenSettings::check));
 
     private SessionsSchema() {}
 
@@ -365,33 +305,18 @@ public final class SessionsSchema {
                         || (some instanceof NodeSelector.Count first && first.count() == nodes)
                         || (some instanceof NodeSelector.Ids named
                                 && named.ids().stream().distinct().count() == nodes));
-        if (Objects.equals(fields.find(MeteredSchema.VERSION), 3L)
-                && nodes > 0
-                && areAllFaulty
-                && ledger.steward() == null) {
+        if (nodes > 0 && areAllFaulty && ledger.steward() == null) {
             fields.problem(
                     FAULTY, "all nodes are faulty, so none is the steward", "name one in workload.ledger.steward");
         }
     }
 
-    private static void checkReachOfWholePeers(Fields fields) {
-        SessionsSpec.Knowledge knowledge = fields.find(KNOWLEDGE);
-        Reach reach = fields.find(REACH);
-        if ((knowledge == SessionsSpec.Knowledge.OWN || knowledge == SessionsSpec.Knowledge.GOSSIP)
-                && reach != null
-                && reach != Reach.SETTLEMENT) {
-            fields.problem(REACH, "full nodes complete every session", "remove \"until\", or set \"knowledge: given\"");
-        }
-    }
-
-    /** How many transactions, from 00 on, nodes take part in; in version 2 those as well by which they ask and check each other. */
-    private static int transactions(Reach reach, int version) {
+    /** How many transactions, from 00 on, nodes take part in. */
+    private static int transactions(Reach reach) {
         return switch (reach) {
             case LOCK -> 1;
             case ATTESTATION -> 2;
-            case SETTLEMENT -> version == 1
-                    ? 3
-                    : ShippedTransactions.ofVersion(version).size();
+            case SETTLEMENT -> ProtocolChanges.TRANSACTIONS.size();
         };
     }
 
@@ -399,25 +324,21 @@ public final class SessionsSchema {
         Map<String, ProtocolParameters.Given> parameters = fields.find(PARAMETERS);
         Reach reach = fields.get(REACH);
         Map<String, ProtocolParameters.Given> given = parameters == null ? new LinkedHashMap<>() : parameters;
-        int version = fields.get(MeteredSchema.VERSION).intValue();
-        SessionProtocol protocol =
-                ProtocolParameters.compile(version, fields.find(CHANGES), given, transactions(reach, version));
+
+        SessionProtocol protocol = ProtocolParameters.compile(fields.find(CHANGES), given, transactions(reach));
         List<Faulty> faulty = new ArrayList<>();
         for (FaultyNodes each : fields.get(FAULTY)) {
             ProtocolChanges.Changed changed = each.changed();
             faulty.add(new Faulty(
                     each.nodes(),
                     each.behaviour(),
-                    changed == null
-                            ? null
-                            : ProtocolParameters.compile(version, changed, given, transactions(reach, version)),
-                    each.inventedSessions()));
+                    changed == null ? null : ProtocolParameters.compile(changed, given, transactions(reach))));
         }
         AgentNames.define(protocol, fields.reading().names(), fields.span());
         NetworkAttacker.Plan wire = fields.find(WIRE);
         return new SessionsSpec(
                 fields.get(ROLES),
-                new Accounts(fields.get(BALANCE), fields.get(AGE)),
+                fields.get(BALANCE),
                 new SessionsSpec.Arrivals(
                         fields.get(SESSIONS).intValue(),
                         fields.get(LAW),
@@ -433,13 +354,12 @@ public final class SessionsSchema {
                 fields.get(CHECK_ONE_IN).intValue(),
                 fields.get(ENGINE),
                 fields.get(TRACE),
-                fields.get(KNOWLEDGE),
                 wire == null ? NetworkAttacker.Plan.NONE : wire,
                 fields.get(OPENINGS_GIVE_WAY),
                 fields.find(ECLIPSE),
                 fields.get(DELIVERY),
-                new SessionsSpec.Daily(fields.get(PER_DAY), fields.get(DAYS).intValue(), fields.get(DAILY_MODEL)),
+                new SessionsSpec.Daily(fields.get(PER_DAY), fields.get(DAYS).intValue()),
                 fields.get(MeteredSchema.METERED),
-                version == 3 ? Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL) : null);
+                Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL));
     }
 }

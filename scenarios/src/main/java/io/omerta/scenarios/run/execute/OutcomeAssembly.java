@@ -37,7 +37,6 @@ import io.omerta.scenarios.run.warning.UnknownLeads;
 import io.omerta.scenarios.run.warning.UnusedFaults;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.scenarios.run.warning.Warnings;
-import io.omerta.scenarios.workload.WorkloadAdapters;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
@@ -167,7 +166,7 @@ public final class OutcomeAssembly {
                 traces.add(new ReplicationRecord(part.variant(), findings.trace(), findings.marks()));
             }
         }
-        WorkloadAdapters.ALL.forEach(adapters -> badges.addAll(adapters.badges(scenarios)));
+
         FigureChecks figures = new FigureChecks();
         Map<String, Map<String, Metric>> paired = complete ? byVariant : beforeGaps();
         verdicts.addAll(verdicts(figures, byVariant, paired));
@@ -399,13 +398,15 @@ public final class OutcomeAssembly {
         return byName;
     }
 
-    private static Metric named(String variant, Metric metric) {
+    /** As a result with variants has it; "" stands for none. */
+    public static Metric named(String variant, Metric metric) {
         return variant.isEmpty()
                 ? metric
                 : metric.called(variant + "/" + metric.name(), metric.label() + " (" + variant + ")");
     }
 
-    private static Verdict named(String variant, Verdict verdict) {
+    /** The same for a verdict. */
+    public static Verdict named(String variant, Verdict verdict) {
         return variant.isEmpty()
                 ? verdict
                 : new Verdict(

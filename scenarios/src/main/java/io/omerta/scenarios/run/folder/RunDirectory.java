@@ -14,7 +14,6 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
-import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -97,7 +96,7 @@ public final class RunDirectory {
         return Files.isRegularFile(place.resolve("index.html")) && isOf(place, scenario) ? place : null;
     }
 
-    /** Up to version 2, names are short: of ten thousand points of a sweep, two have the same once in a hundred times. */
+    /** Enough for sweeps and suites; of ten thousand runs, two would have the same once in a hundred times. */
     private static boolean isOf(Path run, Scenario scenario) {
         try {
             Map<String, String> kept = ScenarioDraft.of(Files.readString(run.resolve("scenario.resolved.yaml")), run)
@@ -115,8 +114,8 @@ public final class RunDirectory {
 
     /** A sweep that joins tables reads them from the folders of its points, so no two of these may have the same name. */
     private static String name(Scenario scenario, String label) {
-        int digits = Outputs.of(scenario.schemaVersion()).joinsPoints() ? LONG_NAME_DIGITS : NAME_DIGITS;
-        return name("seed-" + scenario.seed() + "-", identity(scenario) + label, digits);
+
+        return name("seed-" + scenario.seed() + "-", identity(scenario) + label, LONG_NAME_DIGITS);
     }
 
     /**
@@ -150,6 +149,14 @@ public final class RunDirectory {
      */
     public static RunDirectory prepare(Path out, Suite suite, String label) {
         return prepareAs(out, suite.name(), name("suite-", suite.resolvedYaml() + label, NAME_DIGITS), null);
+    }
+
+    /** Makes room for what is merged from shards without their scenario. */
+    public static RunDirectory prepareMerged(Path out, String study, String identity) {
+        if (!study.matches("[a-z0-9-]+")) {
+            throw new InvalidInputException("the shards are damaged: \"" + study + "\" is not the name of a study");
+        }
+        return prepareAs(out, study, name("merged-", identity, NAME_DIGITS), null);
     }
 
     private static RunDirectory prepareAs(Path out, String folder, String name, @Nullable Scenario scenario) {

@@ -19,7 +19,6 @@ import io.omerta.sim.network.region.Routes;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.schema.Dimension;
-import io.omerta.sim.study.Outputs;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -37,6 +36,9 @@ import java.util.stream.Collectors;
 public final class RunSetup {
     /** More faults, or more different values of a line, are counted. */
     private static final int MOST_LISTED = 4;
+
+    /** What a run of Omerta's nodes calls their protocol. */
+    public static final String PROTOCOL = "v3";
 
     private RunSetup() {}
 
@@ -72,27 +74,27 @@ public final class RunSetup {
                 lines.put("Swarm testing", "each replication draws further faults or other values");
             }
         }
-        if (Outputs.of(scenario.schemaVersion()).listsSettings()) {
-            lines.putAll(EconomySetup.lines(scenario));
+        if (scenario.subject() instanceof Subject.Economy economy
+                && economy.study().type().equals("nodes")) {
+            lines.put("Protocol", PROTOCOL);
         }
+        lines.putAll(EconomySetup.lines(scenario));
         lines.putAll(scenario.notes().facts());
         return lines;
     }
 
     /**
-     * The tables of changed values and of an economy's groups, where the scenario's version has them.
+     * The tables of changed values and of an economy's groups.
      *
      * @param variants those that were run, by name; or the scenario itself, as ""
      * @param remark ends the caption of the groups
      */
     public static List<Table> settings(Scenario scenario, Map<String, Scenario> variants, String remark) {
         List<Table> tables = new ArrayList<>();
-        if (Outputs.of(scenario.schemaVersion()).listsSettings()) {
-            tables.addAll(Changes.tables(variants.values().stream()
-                    .flatMap(variant -> variant.notes().changes().stream())
-                    .toList()));
-            tables.addAll(EconomySetup.groups(variants, remark));
-        }
+        tables.addAll(Changes.tables(variants.values().stream()
+                .flatMap(variant -> variant.notes().changes().stream())
+                .toList()));
+        tables.addAll(EconomySetup.groups(variants, remark));
         return tables;
     }
 
@@ -100,9 +102,7 @@ public final class RunSetup {
     public static List<Table> ofPoints(Map<String, RunResult> points) {
         Map<String, Map<String, String>> lines = new LinkedHashMap<>();
         points.forEach((name, result) -> lines.put(name, lines(result)));
-        return table(
-                points.values().stream().allMatch(point -> Outputs.of(point).isSelective()) ? brief(lines) : lines,
-                "points");
+        return table(brief(lines), "points");
     }
 
     /** One value for each label: the table of points says how they differ. */

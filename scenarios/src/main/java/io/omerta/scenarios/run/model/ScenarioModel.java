@@ -11,7 +11,6 @@ import io.omerta.sim.kernel.KernelReplication;
 import io.omerta.sim.kernel.KernelSimulator;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Notice;
-import io.omerta.sim.study.Outputs;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
@@ -64,7 +63,7 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
         if (model instanceof MeshModel mesh && scenario.durationNanos() == null) {
             mesh.endInSilence();
         }
-        model.reporting().follow(Outputs.of(scenario.schemaVersion()));
+
         model.start();
     }
 

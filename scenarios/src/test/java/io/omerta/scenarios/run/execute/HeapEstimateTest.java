@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 public class HeapEstimateTest {
     public static Scenario benchmark(String... settings) {
-        List<String> overrides = new ArrayList<>(List.of("schema_version=2", "expect=[]"));
+        List<String> overrides = new ArrayList<>(List.of("expect=[]"));
         overrides.addAll(List.of(settings));
         return ScenarioLoader.load(Path.of("protocol", "thousand-nodes-v3.yaml"), overrides);
     }
@@ -29,30 +29,22 @@ public class HeapEstimateTest {
         Scenario huge = benchmark("network.nodes=100000");
         String message =
                 assertThrows(InvalidInputException.class, () -> Runs.run(huge)).getMessage();
-        for (String part : List.of("MiB of heap", "100,000 full nodes holds 100,000 locks", "type: payments", "-Xmx")) {
+        for (String part :
+                List.of("MiB of heap", "100,000 full nodes holds 100,000 locks", "economy.type: nodes", "-Xmx")) {
             assertTrue(message.contains(part), message);
         }
     }
 
     @Test
-    void onlyLocksThatAreHeldAtTheSameTimeCount() {
+    void onlyRentalsWithinTheDurationCount() {
         assertEquals("fits", inOneGib("workload.days=365"));
-        assertEquals("fits", inOneGib("workload.days=365", "duration=365 d", "workload.metered.grace=0 d"));
-        assertTrue(inOneGib("workload.days=365", "duration=365 d").contains("15,000 locks"));
+
+        assertTrue(inOneGib("workload.days=365", "duration=365 d").contains("the history of 365,000 rentals"));
     }
 
     @Test
     void otherCausesAreNamedToo() {
         assertTrue(inOneGib("network.nodes=3000", "duration=1 min", "network.overlay={type: complete}")
                 .contains("2999 links"));
-        assertTrue(inOneGib("network.nodes=3000", "workload.metered.from=1 h").contains("protocol v1"));
-    }
-
-    @Test
-    void paymentsFitWhileNodesShareALedger() {
-        String payments = "workload={type: payments, days: 30, purchases: {per_day: 1}}";
-        assertEquals("fits", inOneGib(payments, "duration=60 d", "network.nodes=3000"));
-        assertTrue(inOneGib(payments, "duration=60 d", "network.nodes=3000", "workload.engine=reference")
-                .contains("3,000 private ledgers"));
     }
 }

@@ -3,13 +3,10 @@ package io.omerta.scenarios.run.warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.Runs;
-import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +33,6 @@ class EarlyEndsTest {
                     workload: {type: mining, blocks: 3}                                                | 1 ms  | 3 of 3 blocks
                     workload: {type: kademlia, lookups: 6}                                             | 1 ms  | 6 of 6 lookups
                     workload: {type: gossipsub, messages: 2, flood_publish: false}                     | 1 ms  | 2 of 2 messages
-                    workload: {type: payments, days: 1}                                                | 3 d   | the audit of the ledgers after 5 d
                     economy: {type: society, script: normal-trade, days: 30}                           | 36 h  | 28 of 30 days
                     """)
     void aRunThatIsCutSaysWhatIsMissing(String subject, String duration, String missing) {
@@ -58,20 +54,6 @@ class EarlyEndsTest {
         assertTrue(
                 reasons.get(0).matches(".*the run ended without (2[5-9]|30) of 30 blocks at the limit of 146 years;.*"),
                 reasons::toString);
-    }
-
-    @Test
-    void paymentsThatNobodyAuditedAreNotSaidToHold() {
-        String text = MESH + "workload: {type: payments, days: 1, purchases: {per_day: 1}}\n";
-        RunOutcome cut = Runs.run(Runs.scenario(text, "duration=3 d"));
-        Map<String, Outcome> verdicts = cut.result().verdicts().stream()
-                .collect(Collectors.toMap(verdict -> verdict.id(), verdict -> verdict.outcome()));
-        assertEquals(Outcome.INCONCLUSIVE, verdicts.get("one-word"));
-        assertEquals(Outcome.INCONCLUSIVE, verdicts.get("relied-is-paid"));
-        assertEquals(Double.NaN, Runs.metrics(cut).get("payments.unpaid"));
-        assertEquals(
-                Outcome.INCONCLUSIVE, run(text, "workload.purchases.per_day=0").outcome());
-        assertEquals(0, Runs.metricsOfHeld(text).get("payments.unpaid"));
     }
 
     @Test

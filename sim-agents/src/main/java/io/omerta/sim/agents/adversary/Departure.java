@@ -45,11 +45,7 @@ public sealed interface Departure {
 
     /** Whether something else sees to it than what becomes of single messages. */
     default boolean isOfNode() {
-        return this instanceof Alter
-                || this instanceof Equivocate
-                || this instanceof Fork
-                || this instanceof Multiply
-                || this instanceof Whitewash;
+        return this instanceof Alter || this instanceof Fork || this instanceof Multiply || this instanceof Whitewash;
     }
 
     /**
@@ -119,14 +115,6 @@ public sealed interface Departure {
         @API(status = API.Status.INTERNAL)
         public boolean concerns(Envelope envelope, int to, IntPredicate fellows) {
             return selection.means(envelope, to, fellows);
-        }
-    }
-
-    /** Tells half of the peers that there are no funds, and signs both stories; what it selects has no part in it. */
-    record Equivocate() implements Departure {
-        @Override
-        public Selection selection() {
-            return NOTHING;
         }
     }
 

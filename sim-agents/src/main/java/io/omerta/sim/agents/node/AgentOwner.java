@@ -167,9 +167,7 @@ final class AgentOwner implements NodeOwner {
     }
 
     private Machine told(NodeParts parts) {
-        if (spec.departures().contains(new Departure.Equivocate())) {
-            return Behaviour.TWO_FACED_WITNESS.machine(parts);
-        }
+
         NodeParts answering = answers == null ? parts : new AnsweringParts(parts, answers);
         return spec.departures().contains(new Departure.Fork())
                 ? Behaviour.TWO_HEADED_CONSUMER.machine(answering)

@@ -204,9 +204,7 @@ public final class Agents implements OwnerChoice {
     }
 
     private static Occasion occasion(Departure departure) {
-        if (departure instanceof Departure.Equivocate) {
-            return Occasion.WITNESS;
-        }
+
         if (departure instanceof Departure.Fork || departure instanceof Departure.Multiply) {
             return Occasion.LOCK;
         }

@@ -33,7 +33,7 @@ public final class OwnerTriggers {
             }
         }
         Set<String> asked = new LinkedHashSet<>();
-        protocol.ofOwnVersion().forEach(transaction -> asked.addAll(CalledNatives.of(transaction.model())));
+        protocol.all().forEach(transaction -> asked.addAll(CalledNatives.of(transaction.model())));
         for (TransactionSpec transaction : protocol.transactions()) {
             String id = transaction.model().id();
             for (ActorModel actor : transaction.model().actors()) {

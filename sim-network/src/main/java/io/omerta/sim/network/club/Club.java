@@ -1,14 +1,8 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.protocol.money.Anchors;
-import io.omerta.protocol.money.LedgerSetup;
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.PeerLedger;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementReader;
-import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.Engine;
@@ -19,7 +13,6 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.session.Identities;
 import io.omerta.sim.network.session.SessionWorkload;
-import io.omerta.sim.network.session.ledger.AuditedNodes;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
@@ -33,7 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The members of one club, with their common terms and the connections between them. */
-final class Club implements AuditedNodes {
+final class Club {
     static final long GRANT_MICROS = 100_000_000;
     static final long RATE_MICROS = 6_000_000;
 
@@ -46,7 +39,6 @@ final class Club implements AuditedNodes {
     final MoneyTerms terms;
     final Programs programs;
     final StatementReader reader;
-    final StatementStorage storage = StatementStorage.shared();
 
     private final List<Member> members = new ArrayList<>();
     private final Map<PeerId, Integer> numbers = new LinkedHashMap<>();
@@ -60,9 +52,9 @@ final class Club implements AuditedNodes {
                         spec.protocol().known(), identities.hasher(), identities.verifier(), CACHED_MAX, CACHED_MAX)
                 .runBy(Engine.FAST);
         this.reader = new StatementReader(identities.hasher(), identities.verifier());
-        Map<PeerId, Long> grants = new TreeMap<>();
+
         HeapStore shared = new HeapStore();
-        ClubSpec.Ledger ledger = spec.ledger();
+
         for (int node = 0; node < plan.size(); node++) {
             members.add(new Member(
                     node,
@@ -71,19 +63,14 @@ final class Club implements AuditedNodes {
                     streams.stream("club.patience", node).nextBoolean(),
                     shared.sibling()));
             numbers.put(peer(node), node);
-            if (node < plan.founders()) {
-                grants.put(peer(node), GRANT_MICROS);
-            }
-            if (ledger == null) {
-                member(node).grantMicros = grants.getOrDefault(peer(node), 0L);
-            } else {
-                member(node).isGranted = node < plan.founders()
-                        || streams.stream("club.grant", node).nextBernoulli(ledger.newcomerGrant());
-            }
+
+            member(node).isGranted = node < plan.founders()
+                    || streams.stream("club.grant", node)
+                            .nextBernoulli(spec.ledger().newcomerGrant());
         }
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         spec.without().forEach(rules::remove);
-        this.terms = MoneyTerms.of(grants).with(rules).withGrace((long) spec.graceDays() * MoneyTerms.DAY, 0);
+        this.terms = MoneyTerms.of(new TreeMap<>()).with(rules).withGrace((long) spec.graceDays() * MoneyTerms.DAY, 0);
     }
 
     Member member(int node) {
@@ -96,11 +83,6 @@ final class Club implements AuditedNodes {
 
     int minute() {
         return (int) (nowNanos() / VirtualTime.MINUTE);
-    }
-
-    /** The minute of the run at which a correct clock shows a time. */
-    int minuteAt(long clockSeconds) {
-        return (int) ((clockSeconds - clockSeconds(0)) / 60);
     }
 
     AddressBook addresses() {
@@ -118,53 +100,32 @@ final class Club implements AuditedNodes {
         };
     }
 
-    @Override
-    public int count() {
+    int count() {
         return members.size();
     }
 
-    @Override
-    public String name(int node) {
+    String name(int node) {
         return network.population().id(node);
     }
 
-    @Override
-    public PeerId peer(int node) {
+    PeerId peer(int node) {
         return member(node).identity.peerId();
     }
 
-    @Override
-    public int node(PeerId peer) {
+    int node(PeerId peer) {
         return numbers.getOrDefault(peer, -1);
     }
 
-    @Override
-    public boolean isHonest(int node) {
-        return true;
-    }
-
-    @Override
-    public LedgerSetup setup(int node) {
-        int inviter = member(node).inviter;
-        return MoneySetup.ofNode(
-                        terms,
-                        Anchors.introductions(
-                                peer(node),
-                                terms.grantsMicros(),
-                                inviter < 0 ? List.of() : List.of(peer(inviter)),
-                                member(node).anchors),
-                        RATE_MICROS,
-                        MoneyChoices.DEFAULT)
-                .withStorage(storage);
-    }
-
-    @Override
-    public Optional<PeerLedger> money(int node) {
-        return Optional.ofNullable(member(node).peer).flatMap(Peer::money);
-    }
-
-    @Override
-    public long clockSeconds(long timeNanos) {
+    long clockSeconds(long timeNanos) {
         return SessionWorkload.clockMillis(timeNanos) / 1_000;
+    }
+
+    /** Ends the run if a ledger is unsound. */
+    void requireInvariants() {
+        for (Member member : members) {
+            Optional.ofNullable(member.peer)
+                    .flatMap(Peer::money)
+                    .ifPresent(ledger -> ledger.requireInvariants(name(member.node)));
+        }
     }
 }

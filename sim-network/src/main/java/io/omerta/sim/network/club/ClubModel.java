@@ -21,7 +21,6 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /** Runs one club: switches its computers on and off by the plan, and connects those that can reach each other. */
 final class ClubModel implements ReplicationModel {
@@ -38,7 +37,7 @@ final class ClubModel implements ReplicationModel {
     private final MembershipAudit membership;
     private final SimHost host;
     private final Agenda agenda;
-    private final ClubVersion version;
+    private final ClubLedgers ledgers;
     private final Deque<ClubPlan.Event> events;
     private final Deque<ClubPlan.Wish> wishes;
 
@@ -51,7 +50,7 @@ final class ClubModel implements ReplicationModel {
         this.computers = new Computers(club, this::command);
         this.trade = new ClubTrade(club, this::command);
         this.keys = new ClubKeys(club, trade, this::command);
-        this.steward = new ClubSteward(club, keys, trade, this::command, context.streams());
+        this.steward = new ClubSteward(club, keys, this::command, context.streams());
         this.membership = new MembershipAudit(club, keys, steward);
         long epochNanos = SessionWorkload.clockMillis(0) * VirtualTime.MILLISECOND;
         this.host = new SimHost(
@@ -62,8 +61,7 @@ final class ClubModel implements ReplicationModel {
                 HostListener.NONE);
         this.agenda = new Agenda(network.kernel(), plan.lastMinute(), this::wake);
         ClubParts parts = new ClubParts(club, agenda, this::command, computers, trade, keys, steward, membership);
-        ClubSpec.Ledger ledger = spec.ledger();
-        this.version = ledger == null ? new V2Club(parts) : new V3Club(parts, ledger, context);
+        this.ledgers = new ClubLedgers(parts, spec.ledger(), context);
         network.addLifecycle(new NodeLifecycle() {
             @Override
             public void onCrash(int node, boolean durableStateLost) {
@@ -84,10 +82,8 @@ final class ClubModel implements ReplicationModel {
         }
         Member member = club.member(node);
         trade.restarted(node);
-        if (club.spec.hasMemberList()) {
-            command(node, new MemberCommand.Follow(keys.appointment(node)).toInput(), 0);
-        }
-        return version.node(member);
+        command(node, new MemberCommand.Follow(keys.appointment(node)).toInput(), 0);
+        return ledgers.node(member);
     }
 
     private void command(int node, Input.Command command, long delayNanos) {
@@ -97,11 +93,10 @@ final class ClubModel implements ReplicationModel {
     @Override
     public void start() {
         plan.members().forEach(computers::switchOff);
-        if (club.spec.isVersion3()) {
-            // A small club leaves nodes unused, which the charts would count as running.
-            for (int node = plan.size(); node < network.population().nodes(); node++) {
-                network.control().crash(node, false);
-            }
+
+        // A small club leaves nodes unused, which the charts would count as running.
+        for (int node = plan.size(); node < network.population().nodes(); node++) {
+            network.control().crash(node, false);
         }
         agenda.wakeAt(0);
     }
@@ -116,7 +111,7 @@ final class ClubModel implements ReplicationModel {
                 network.kernel().scheduleControl(nanos, "club: mishap", () -> happen(event));
             }
         }
-        version.prepare(minute);
+        ledgers.prepare(minute);
         for (int node = 0; node < plan.size(); node++) {
             computers.followPlan(node, minute);
             if (network.isAwake(node)) {
@@ -126,11 +121,11 @@ final class ClubModel implements ReplicationModel {
                 computers.connect(node, other, computers.reachEachOther(node, other) && meet(node, other));
             }
         }
-        version.advise(minute);
+        ledgers.advise(minute);
         while (!wishes.isEmpty() && wishes.element().minute() <= minute) {
             trade.rent(wishes.remove());
         }
-        version.audit(minute);
+        ledgers.audit(minute);
         if (finished()) {
             network.kernel().stop();
         }
@@ -149,10 +144,9 @@ final class ClubModel implements ReplicationModel {
     /** Nobody invites an expelled member. */
     private void invite(Member member, int inviter) {
         if (inviter >= 0 && !steward.isUnwanted(member.node)) {
-            Member host = club.member(inviter);
+
             member.inviter = inviter;
-            member.anchors = Optional.ofNullable(club.spec.isVersion3() ? null : host.peer)
-                    .flatMap(peer -> peer.inviteAnchors(anchor -> host.neighbours.get(club.node(anchor))));
+
             keys.takeInvite(member.node, inviter);
         }
     }
@@ -185,7 +179,7 @@ final class ClubModel implements ReplicationModel {
                 member.restoreKeys();
                 member.lossMinutes.add(event.minute());
                 invite(member, event.other());
-                member.hasNewInvite = member.inviter == event.other();
+
                 membership.lostDisk(member.node);
             }
         }
@@ -193,7 +187,7 @@ final class ClubModel implements ReplicationModel {
 
     @Override
     public boolean finished() {
-        return version.isOver();
+        return ledgers.isOver();
     }
 
     @Override
@@ -203,12 +197,12 @@ final class ClubModel implements ReplicationModel {
 
     @Override
     public List<ReplicationFindings.Check> checks() {
-        return version.checks();
+        return ledgers.checks();
     }
 
     @Override
     public List<Observation> observations() {
-        return version.observations();
+        return ledgers.observations();
     }
 
     @Override
@@ -227,6 +221,6 @@ final class ClubModel implements ReplicationModel {
                 "Good clubs: {club.good}; funded rentals served: {rentals.served_share}",
                 List.of("club.good", "rentals.served_share"),
                 List.of(),
-                version.losses());
+                ledgers.losses());
     }
 }

@@ -1,6 +1,6 @@
 package io.omerta.sim.network.club;
 
-/** What the clubs of all protocol versions share. */
+/** What the parts of one club know of each other. */
 record ClubParts(
         Club club,
         Agenda agenda,

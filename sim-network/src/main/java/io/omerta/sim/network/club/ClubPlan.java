@@ -411,6 +411,6 @@ final class ClubPlan {
 
     /** No club runs longer. */
     int lastMinute() {
-        return endMinute() + (spec.isVersion3() ? SETTLING_DAYS * DAY : 0);
+        return endMinute() + SETTLING_DAYS * DAY;
     }
 }

@@ -18,10 +18,9 @@ import java.util.stream.Stream;
 /** The metrics, charts and tables that describe a club and its rentals. */
 record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     List<Observation> observations() {
-        // A restored v3 node pays at once.
-        Stream<Observation> ofTrade = ofTrade().stream()
-                .filter(seen -> !(club.spec.isVersion3() && seen.name().equals("rentals.postponed")));
-        return Stream.concat(ofTrade, club.spec.mishaps().changeMembership() ? ofMembership() : Stream.empty())
+
+        return Stream.concat(
+                        ofTrade().stream(), club.spec.mishaps().changeMembership() ? ofMembership() : Stream.empty())
                 .toList();
     }
 
@@ -64,10 +63,6 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "rentals.funded",
                         "rentals between online members, with money that is a day old",
                         rentals.size()),
-                Observation.count(
-                        "rentals.postponed",
-                        "rentals not tried, because the owner waited for answers after a restore",
-                        trade.postponed()),
                 Observation.count("rentals.served", "funded rentals that were served", served),
                 Observation.share(
                         "rentals.served_share", "share of funded rentals that were served", served / rentals.size()),
@@ -78,7 +73,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         rentals.stream().mapToLong(deal -> deal.earnedMicros).sum() / 1e6));
     }
 
-    List<Observation> ofVersion3() {
+    List<Observation> ofLedger() {
         List<Deal> served =
                 trade.rentals().stream().filter(deal -> deal.isServed).toList();
         List<Deal> firsts = firstRentals();
@@ -139,7 +134,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                 .toList();
     }
 
-    /** Where a clock was wrong, a v3 club says so: the obstacle alone would blame the provider. */
+    /** Where a clock was wrong, the report says so: the obstacle alone would blame the provider. */
     private String failure(Deal deal) {
         return deal.failure() + (!deal.isServed && hasWrongClock(deal) ? " (a clock is wrong)" : "");
     }
@@ -207,20 +202,15 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                                         })
                                         .toArray(double[][]::new))
                         .withText("event", events.stream().map(this::text).toList())));
-        if (club.spec.isVersion3()) {
-            tables.add(new Records(
-                    "newcomers",
-                    List.of("consumer", "provider", "asked_s", "listed", "delay_s"),
-                    firstRentals().stream()
-                            .map(deal -> new double[] {
-                                deal.consumer,
-                                deal.provider,
-                                60.0 * deal.minute,
-                                deal.isListed ? 1 : 0,
-                                deal.delaySeconds()
-                            })
-                            .toArray(double[][]::new)));
-        }
+
+        tables.add(new Records(
+                "newcomers",
+                List.of("consumer", "provider", "asked_s", "listed", "delay_s"),
+                firstRentals().stream()
+                        .map(deal -> new double[] {
+                            deal.consumer, deal.provider, 60.0 * deal.minute, deal.isListed ? 1 : 0, deal.delaySeconds()
+                        })
+                        .toArray(double[][]::new)));
         return tables;
     }
 

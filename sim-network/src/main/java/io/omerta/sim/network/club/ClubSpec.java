@@ -7,7 +7,6 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A small network of honest full nodes, drawn anew for each replication from the daily hours and mishaps of its members.
@@ -16,13 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param days of trade and mishaps; a long holiday extends them
  * @param overlapMinutes on a working day, between two members that count as linked
  * @param rentalsPerDay that a member wants, on average
- * @param hasMemberList whether the first founder admits the others
- * @param ownersIntervene whether the owner of a node that meets only unknown peers trusts one of them; in v3, whether owners replace
+ * @param ownersIntervene  whether owners replace
  *     witnesses and stewards that are gone
  * @param formerKeys whom a replaced network key lets in
- * @param without ledger rules that are off, for controls
- * @param chainGossipMillis time between two announcements of a node's chain
- * @param ledger null for protocol v2, which has no hardships either
+ * @param without rules of trust limits that are off, for controls
  */
 public record ClubSpec(
         int membersMin,
@@ -30,15 +26,13 @@ public record ClubSpec(
         int overlapMinutes,
         double rentalsPerDay,
         Mishaps mishaps,
-        boolean hasMemberList,
         boolean ownersIntervene,
         FormerKeys formerKeys,
         int graceDays,
         List<MoneyRule> without,
-        long chainGossipMillis,
         SessionProtocol protocol,
         Hardships hardships,
-        @Nullable Ledger ledger)
+        Ledger ledger)
         implements ModelledWorkload {
     /** All running members are neighbours, so the work grows with the square of their number. */
     public static final int MEMBERS_MAX = 50;
@@ -71,7 +65,7 @@ public record ClubSpec(
     }
 
     /**
-     * The settings of protocol v3.
+     * The settings of the ledger.
      *
      * @param newcomerGrant the probability that a newcomer is admitted with the founders' grant
      * @param memberTrustNanos of VM time for which a provider trusts a listed member
@@ -87,10 +81,6 @@ public record ClubSpec(
         without = List.copyOf(without);
     }
 
-    public boolean isVersion3() {
-        return ledger != null;
-    }
-
     /** The same with other transactions. */
     public ClubSpec with(SessionProtocol other) {
         return new ClubSpec(
@@ -99,12 +89,10 @@ public record ClubSpec(
                 overlapMinutes,
                 rentalsPerDay,
                 mishaps,
-                hasMemberList,
                 ownersIntervene,
                 formerKeys,
                 graceDays,
                 without,
-                chainGossipMillis,
                 other,
                 hardships,
                 ledger);

@@ -20,17 +20,17 @@ final class ClubSteward {
 
     private final Club club;
     private final ClubKeys keys;
-    private final ClubTrade trade;
+
     private final ClubTrade.Commands commands;
     private final RandomStream defiance;
     private final List<ClubPlan.Event> intentions;
     private final List<ClubPlan.Event> done = new ArrayList<>();
     private final BitSet unwanted = new BitSet();
 
-    ClubSteward(Club club, ClubKeys keys, ClubTrade trade, ClubTrade.Commands commands, RandomStreams streams) {
+    ClubSteward(Club club, ClubKeys keys, ClubTrade.Commands commands, RandomStreams streams) {
         this.club = club;
         this.keys = keys;
-        this.trade = trade;
+
         this.commands = commands;
         this.defiance = streams.stream("club.defiance");
         this.intentions = new ArrayList<>(club.plan.intentions());
@@ -94,9 +94,7 @@ final class ClubSteward {
                 .filter(node -> !list.isListed(club.peer(node)))
                 .mapToObj(club::member)
                 .toList();
-        if (!club.spec.isVersion3()) {
-            return admit(steward, newcomers.stream(), true);
-        }
+
         boolean setsGrant = list.grantMicros() < Club.GRANT_MICROS;
         if (setsGrant) {
             commands.give(steward, new MemberCommand.SetGrant(Club.GRANT_MICROS).toInput(), 0);
@@ -127,11 +125,7 @@ final class ClubSteward {
                 : club.member(steward).neighbours.get(member)
                         && club.member(member).obstacle.isEmpty()
                         && !unwanted.get(member);
-        if (member == steward
-                || !list.isListed(peer)
-                || list.hasConflict()
-                || !isPossible
-                || !trade.decidesToPay(steward)) {
+        if (member == steward || !list.isListed(peer) || list.hasConflict() || !isPossible) {
             return false;
         }
         if (expels) {

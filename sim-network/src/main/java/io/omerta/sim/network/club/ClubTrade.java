@@ -3,9 +3,7 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -29,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The owners of a club's nodes: they rent, run VMs and pay. */
+/** The owners of a club's nodes: they rent and run VMs. */
 final class ClubTrade {
     private static final String METERING = "01@2";
     private static final long MINUTE_MICROS = Club.RATE_MICROS / Habit.HOUR;
@@ -40,8 +38,6 @@ final class ClubTrade {
     /** A provider may wait two hours before it serves. */
     private static final int WAIT_MINUTES = 150;
 
-    private static final int PATIENCE_MINUTES = 2 * Habit.DAY;
-
     /** Gives a node a command after a delay. */
     interface Commands {
         void give(int node, Input.Command command, long delayNanos);
@@ -51,26 +47,21 @@ final class ClubTrade {
     private final Commands commands;
     private final Map<Hash, Deal> deals = new LinkedHashMap<>();
 
-    private int postponed;
-
     ClubTrade(Club club, Commands commands) {
         this.club = club;
         this.commands = commands;
     }
 
     List<Deal> rentals() {
-        return deals.values().stream().filter(deal -> deal.length > 0).toList();
+        return List.copyOf(deals.values());
     }
 
     /** Rents for as much of the wish as the consumer can pay with money that it has had for a day. */
     void rent(ClubPlan.Wish wish) {
         int length = (int) Math.min(wish.length(), fundedMicros(wish.consumer()) / MINUTE_MICROS - SPARE_MINUTES);
         if (length >= SPARE_MINUTES && club.member(wish.consumer()).neighbours.get(wish.provider())) {
-            if (!decidesToPay(wish.consumer())) {
-                postponed++;
-                return;
-            }
-            long nowNanos = club.spec.isVersion3() ? club.network.clockNanos(wish.consumer()) : club.nowNanos();
+
+            long nowNanos = club.network.clockNanos(wish.consumer());
             long untilMillis = SessionWorkload.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
             begin(
                     wish.consumer(),
@@ -81,50 +72,21 @@ final class ClubTrade {
         }
     }
 
-    /** Rentals that owners gave up rather than confirm a risky restore. */
-    int postponed() {
-        return postponed;
-    }
-
-    /** A restored node that lacks answers asks its owner, who waits or confirms the risk. */
-    boolean decidesToPay(int node) {
-        Member member = club.member(node);
-        if (!club.spec.isVersion3() && member.peer != null && Recovery.isAsking(member.peer)) {
-            if (member.isPatient && club.minute() < member.restoredMinute + PATIENCE_MINUTES) {
-                return false;
-            }
-            member.hasConfirmedRisk = true;
-            commands.give(node, Recovery.confirmation(), 0);
-        }
-        return true;
-    }
-
-    Deal pay(int payer, int payee, long micros) {
-        return begin(payer, payee, micros, 0, List.of());
-    }
-
-    /** The most that a lock costs besides its amount. */
-    long chargeMicros() {
-        return club.spec.isVersion3()
-                ? V3Club.CHARGE_MICROS
-                : club.terms.stampMicros() + MoneyLock.CABAL * club.terms.feeMicros();
-    }
-
     /** By the owner's own count: a node's ledger must not decide which rentals are tried. */
     private long fundedMicros(int member) {
-        long micros = club.member(member).grantMicros - chargeMicros();
+        long micros = club.member(member).grantMicros - ClubLedgers.CHARGE_MICROS;
         for (Deal deal : deals.values()) {
             boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
             if (deal.provider == member && isOld) {
                 micros += deal.earnedMicros;
             } else if (deal.consumer == member && (deal.lock != null || deal.obstacle.isEmpty())) {
-                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + chargeMicros();
+                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + ClubLedgers.CHARGE_MICROS;
             }
         }
         return micros;
     }
 
-    private Deal begin(int consumer, int provider, long micros, int length, List<Value> terms) {
+    private void begin(int consumer, int provider, long micros, int length, List<Value> terms) {
         ByteString salt = ByteString.of(
                 ByteBuffer.allocate(Long.BYTES).putLong(deals.size()).array());
         Deal deal = new Deal(
@@ -142,13 +104,12 @@ final class ClubTrade {
             if (!club.member(party).obstacle.isEmpty()) {
                 deal.hinder((party == consumer ? "the consumer" : "the provider") + " waits: "
                         + club.member(party).obstacle);
-                return deal;
+                return;
             }
         }
         List<Value> arguments = new ArrayList<>(List.of(salt, club.peer(provider), new Value.Int(micros)));
         arguments.addAll(terms);
-        trigger(consumer, new SessionKey("00@2", deal.session, "Consumer"), length > 0 ? "lock" : "pay", 0, arguments);
-        return deal;
+        trigger(consumer, new SessionKey("00@2", deal.session, "Consumer"), "lock", 0, arguments);
     }
 
     /** A state machine of a node took an input. */
@@ -170,10 +131,7 @@ final class ClubTrade {
     private void arrived(Deal deal, SessionKey key, MachineView machine) {
         switch (key.transaction() + " " + key.role() + " " + machine.state().name()) {
             case "00@2 Consumer FAILED" -> deal.hinder(((Text) machine.variable("reason")).text());
-            case "00@2 Consumer PROPOSED",
-                    "00@2 Consumer LOCKED",
-                    "00@2 Consumer GIVEN",
-                    "00@2 Consumer UNWANTED" -> deal.lock = club.reader.lock((Struct) machine.variable("lock"));
+            case "00@2 Consumer LOCKED" -> deal.lock = club.reader.lock((Struct) machine.variable("lock"));
             case "00@2 Provider WAITING" -> deal.hinder("the provider waits two hours for the lock to become firm");
             case "00@2 Provider EXPIRED" -> deal.hinder("the provider made an offer, but did not take the lock");
             case "00@2 Provider DECLINED" -> deal.hinder("the provider declined the lock");
@@ -205,7 +163,7 @@ final class ClubTrade {
                             List.of(new Value.EnumMember("DONE")));
                 }
             }
-            case "02@2 Provider CLOSED", "02@3 Provider CLOSED" -> {
+            case "02@3 Provider CLOSED" -> {
                 deal.closedMinute = Math.min(deal.closedMinute, club.minute());
                 if (machine.variable("closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total) {
@@ -218,8 +176,7 @@ final class ClubTrade {
 
     void declined(int provider, int consumer, Decline reason) {
         deals.values().stream()
-                .filter(deal ->
-                        deal.provider == provider && deal.consumer == consumer && deal.length > 0 && !deal.isServed)
+                .filter(deal -> deal.provider == provider && deal.consumer == consumer && !deal.isServed)
                 .forEach(deal -> deal.hinder(reason.text()));
     }
 

@@ -32,10 +32,7 @@ final class Computers {
     }
 
     void followPlan(int node, int minute) {
-        if (club.member(node).wantsRestart) {
-            club.member(node).wantsRestart = false;
-            switchOff(node);
-        } else if (club.plan.isOnline(node, minute)) {
+        if (club.plan.isOnline(node, minute)) {
             switchOn(node);
         } else if (club.plan.habit(node).shutsDown()) {
             switchOff(node);

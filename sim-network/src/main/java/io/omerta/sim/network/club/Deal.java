@@ -7,7 +7,7 @@ import io.omerta.sim.kernel.VirtualTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A rental or a payment between two members, as far as it has come. */
+/** A rental between two members, as far as it has come. */
 final class Deal {
     final Hash session;
     final int minute;
@@ -15,7 +15,7 @@ final class Deal {
     final int provider;
     final long amountMicros;
 
-    /** Minutes of use; 0 for a payment. */
+    /** Minutes of use. */
     final int length;
 
     @Nullable
@@ -31,7 +31,7 @@ final class Deal {
 
     boolean isVmRunning;
 
-    /** When the lock became firm in its provider's ledger; -1 until then, and in v2. */
+    /** When the lock became firm in its provider's ledger; -1 until then. */
     long firmNanos = -1;
 
     /** Who the witnesses were then. */

@@ -2,7 +2,7 @@ package io.omerta.sim.network.club;
 
 import java.util.Locale;
 
-/** A condition of v3's guarantees that a club has not met. What it costs is reported with its amount, and makes no club bad. */
+/** A condition of the guarantees that a club has not met. What it costs is reported with its amount, and makes no club bad. */
 enum Excuse {
     /** All holders left or lost their disks before they could pass it on. */
     LOST_STATEMENT("payments and grants of which no copy survives"),

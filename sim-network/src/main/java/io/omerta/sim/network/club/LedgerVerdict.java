@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What the ledgers of a v3 club's remaining members show at one moment. Each is read as its node last had it. */
+/** What the ledgers of a club's remaining members show at one moment. Each is read as its node last had it. */
 final class LedgerVerdict {
     /** A provider that runs for so long after the end of a service has closed its lock. */
     private static final int CLOSING_MINUTES = 5;
@@ -101,7 +101,7 @@ final class LedgerVerdict {
     }
 
     private LedgerNode node(int member) {
-        return V3Club.ledger(club.member(member)).orElseThrow();
+        return ClubLedgers.ledger(club.member(member)).orElseThrow();
     }
 
     private Membership list(int member) {

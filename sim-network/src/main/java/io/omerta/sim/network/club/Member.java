@@ -5,7 +5,6 @@ import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.SessionWorkload;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -14,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +36,6 @@ final class Member {
     /** Whose invite it has used last; -1 for none. */
     int inviter = -1;
 
-    /** Whom that invite named in place of the founders. */
-    Optional<List<PeerId>> anchors = Optional.empty();
-
     /** The chain that the journal continues. */
     Chain chain;
 
@@ -57,21 +52,16 @@ final class Member {
     /** Why the node does not act; empty if it does. */
     String obstacle = "it has not started";
 
-    /** Whether it was restored with an invite, and has not acted since. */
-    boolean hasNewInvite;
-
-    boolean wantsRestart;
     boolean hasConfirmedRisk;
-    boolean isConvicted;
     int restoredMinute;
 
-    /** Whether the steward of a v3 club admits it with a grant. */
+    /** Whether the steward admits it with a grant. */
     boolean isGranted;
 
     /** The grant that its owner has seen. */
     long grantMicros;
 
-    /** The ledger of a v3 node. */
+    /** The ledger of its node. */
     HeapStore store;
 
     /** When that store took each statement about money. */

@@ -38,14 +38,8 @@ record MemberWatch(Member member, ClubTrade trade, MoneyObserver ofMoney) implem
     @Override
     public void refused(SessionRefusal reason, String detail) {}
 
-    /** A live node exits on a sign of another self, and asks its neighbours at the next start. */
     @Override
-    public void refused(PeerRefusal reason, String detail) {
-        if (reason == PeerRefusal.ANOTHER_SELF) {
-            member.isCopy = true;
-            member.wantsRestart = true;
-        }
-    }
+    public void refused(PeerRefusal reason, String detail) {}
 
     @Override
     public void learnt(GossipItem item) {}

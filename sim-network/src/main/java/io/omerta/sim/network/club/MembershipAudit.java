@@ -92,8 +92,8 @@ final class MembershipAudit {
         return isKeyLost;
     }
 
-    /** Judges the lists and keys after the ordinary days, and returns the members that are expelled. */
-    BitSet conclude() {
+    /** Judges the lists and keys after the ordinary days. */
+    void conclude() {
         int[] staying = club.plan.staying().stream()
                 .filter(node -> !steward.isUnwanted(node))
                 .toArray();
@@ -103,11 +103,10 @@ final class MembershipAudit {
                 .orElseThrow();
         String keyId = newest.keyIds().stream().reduce(keys.appointment().keyId(), (earlier, later) -> later);
         // The steward that made the key can always derive it again.
-        isKeyLost = club.spec.isVersion3()
-                && newest.stewards().stream()
-                        .anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
-                && Arrays.stream(staying)
-                        .noneMatch(node -> keys.of(node).key().id().equals(keyId));
+        isKeyLost =
+                newest.stewards().stream().anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
+                        && Arrays.stream(staying)
+                                .noneMatch(node -> keys.of(node).key().id().equals(keyId));
         String commonId = isKeyLost ? keys.of(staying[0]).key().id() : keyId;
         for (int node : staying) {
             connections.expect(
@@ -127,6 +126,5 @@ final class MembershipAudit {
                         !keys.of(node).key().id().equals(keyId),
                         club.nowNanos(),
                         () -> "the expelled " + club.name(node) + " has the newest key"));
-        return expelled;
     }
 }

@@ -134,7 +134,7 @@ public record Challenge(
     /** Compiles the transactions that full nodes run. */
     @FunctionalInterface
     public interface Protocol {
-        List<TransactionSpec> with(int protocolVersion, List<Flaw> planted);
+        List<TransactionSpec> with(List<Flaw> planted);
 
         /** The same without a scenario's changes. */
         default Protocol unchanged() {
@@ -158,11 +158,6 @@ public record Challenge(
 
     public Challenge withTimedOutcomes(boolean whether) {
         return new Challenge(name, title, world, means, bound, flaws, planted, protocol, roster, whether);
-    }
-
-    /** The protocol that the honest nodes run. */
-    public int protocolVersion() {
-        return 3;
     }
 
     /** The members on the list: the honest nodes, and the attacker's identities that were admitted. */

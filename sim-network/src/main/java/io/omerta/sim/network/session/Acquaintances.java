@@ -1,12 +1,8 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.money.Anchors;
-import io.omerta.protocol.money.LedgerSetup;
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.overlay.OverlaySpec;
@@ -21,10 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The terms and initial trust limits of simulated full nodes. Founders and newcomers are set up exactly as live nodes are. Members of
@@ -36,8 +30,6 @@ final class Acquaintances {
     private final SessionsSpec spec;
     private final MoneyTerms terms;
     private final List<SortedMap<PeerId, Long>> introduced = new ArrayList<>();
-    private final @Nullable LedgerSetup[] setups;
-    private final StatementStorage storage = StatementStorage.shared();
 
     Acquaintances(SessionPopulation population, SessionsSpec spec, Overlay overlay) {
         this.population = population;
@@ -65,7 +57,7 @@ final class Acquaintances {
                 trust(traded.get(partner), node);
             }
         }
-        this.setups = new LedgerSetup[population.nodes()];
+
         for (int node = 0; node < population.nodes(); node++) {
             introduced.add(members.isEstablished(node) ? traded.get(node) : introductions(node));
         }
@@ -83,41 +75,11 @@ final class Acquaintances {
         }
     }
 
-    private MoneySetup setup(int node) {
-        SessionsSpec.Metered metered = spec.metered();
-        boolean isEstablished = members.isEstablished(node);
-        MoneyChoices choices = members.wantsWitnesses(node)
-                ? new MoneyChoices(MoneyChoices.Witnesses.ON, MoneyChoices.DEFAULT.forgivenPercent())
-                : MoneyChoices.DEFAULT;
-        MoneySetup setup = MoneySetup.ofNode(
-                        terms, introduced.get(node), spec.arrivals().hourlyRateMicros(), choices)
-                .withStorage(storage)
-                .withCompanions(metered.companions())
-                .withProvenSeconds(
-                        isEstablished
-                                ? 0
-                                : TimeUnit.NANOSECONDS.toSeconds(
-                                        metered.members().provenNanos()));
-        return isEstablished || followsVersion1()
-                ? setup.withFromMillis(SessionWorkload.clockMillis(metered.fromNanos()))
-                : setup;
-    }
-
     private SortedMap<PeerId, Long> introductions(int node) {
         return Anchors.introductions(
                 population.peer(node),
                 terms.grantsMicros(),
                 members.isOriginal(node) ? List.of() : List.of(population.peer(members.inviter(node))));
-    }
-
-    /** Of a node of protocol v2. */
-    LedgerSetup of(int node) {
-        LedgerSetup setup = setups[node];
-        if (setup == null) {
-            setup = setup(node);
-            setups[node] = setup;
-        }
-        return setup;
     }
 
     MoneyTerms terms() {
@@ -129,18 +91,13 @@ final class Acquaintances {
         return introduced.get(node);
     }
 
-    /** Whether the network runs protocol v1 first. */
-    boolean followsVersion1() {
-        return spec.runsVersion(1);
-    }
-
     /** A live node connects to the peers that it trusts: adds links until founders and newcomers have three of their anchors. */
     Overlay withLinksToAnchors(Overlay overlay, RandomStreams streams) {
-        if (overlay.isComplete() || IntStream.range(0, setups.length).allMatch(members::isEstablished)) {
+        if (overlay.isComplete() || IntStream.range(0, population.nodes()).allMatch(members::isEstablished)) {
             return overlay;
         }
         Set<OverlaySpec.Link> links = new LinkedHashSet<>();
-        for (int node = 0; node < setups.length; node++) {
+        for (int node = 0; node < population.nodes(); node++) {
             List<Integer> linked = neighbours(overlay, node);
             if (!members.isEstablished(node)) {
                 linked.addAll(introduced.get(node).keySet().stream()
@@ -153,6 +110,6 @@ final class Acquaintances {
                 links.add(new OverlaySpec.Link(Math.min(node, other), Math.max(node, other)));
             }
         }
-        return Overlay.build(new OverlaySpec.Explicit(List.copyOf(links)), setups.length, streams);
+        return Overlay.build(new OverlaySpec.Explicit(List.copyOf(links)), population.nodes(), streams);
     }
 }

@@ -1,7 +1,6 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.VirtualTime;
 import java.util.ArrayDeque;
@@ -12,11 +11,11 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Finds the metered sessions that observers may forget: honest parties ended all three transactions a day ago. Other sessions
+ * Finds the sessions that observers may forget: honest parties ended all three transactions a day ago. Other sessions
  * stay, because a party that was offline or is faulty may still act in them.
  */
 final class CompletedSessions {
-    private static final List<String> TRANSACTIONS = List.of("00@2", "01@2", "02@2");
+    private static final List<String> TRANSACTIONS = List.of("00@2", "01@2", "02@3");
     private static final List<String> PARTIES = List.of("Consumer", "Provider");
     private static final int ALL_ENDED = (1 << (TRANSACTIONS.size() * PARTIES.size())) - 1;
 
@@ -34,8 +33,7 @@ final class CompletedSessions {
 
     /** A state machine of an honest node has ended. */
     void ended(SessionKey key, long nowNanos) {
-        int transaction =
-                TRANSACTIONS.indexOf(ShippedTransactions.isClosing(key.transaction()) ? "02@2" : key.transaction());
+        int transaction = TRANSACTIONS.indexOf(key.transaction());
         int party = PARTIES.indexOf(key.role());
         if (transaction >= 0
                 && party >= 0

@@ -36,38 +36,20 @@ final class FaultyActs {
         List<Notice> notices = new ArrayList<>();
         for (int entry = 0; entry < spec.faulty().size(); entry++) {
             SessionsSpec.Faulty faulty = spec.faulty().get(entry);
-            Occasion needed = needed(faulty, spec);
+            Occasion needed = needed(faulty);
             List<Integer> nodes = population.faultyNodes(entry);
             String key = "workload.faulty[" + entry + "].behaviour " + ChoiceSchema.word(faulty.behaviour());
-            // A refusing witness sees no funds of its own either.
-            Occasion other = faulty.behaviour() == Behaviour.REFUSING_WITNESS ? Occasion.LOCK : needed;
-            if (!canAct(faulty.behaviour(), spec)) {
-                notices.add(Notice.neverActed(key, "it needs another workload.version"));
-            } else if (!nodes.isEmpty()
-                    && nodes.stream().noneMatch(node -> of(node).has(needed) || of(node).has(other))) {
+            if (!nodes.isEmpty() && nodes.stream().noneMatch(node -> of(node).has(needed))) {
                 notices.add(Notice.neverActed(key, needed.missing()));
             }
         }
         return notices;
     }
 
-    private static boolean canAct(Behaviour behaviour, SessionsSpec spec) {
-        return switch (behaviour.needs()) {
-            case NOTHING -> true;
-            case VERSION_1 -> spec.runsVersion(1);
-            case VERSION_2 -> spec.isMetered();
-            case WHOLE_PEERS -> spec.isOfWholePeers();
-        };
-    }
-
-    /** A node that does not gossip can only deviate in sessions, and so can changed protocol files. */
-    private static Occasion needed(SessionsSpec.Faulty faulty, SessionsSpec spec) {
-        boolean needsSession =
-                faulty.behaviour() == Behaviour.AS_WRITTEN ? faulty.protocol() != null : !spec.isOfWholePeers();
-        Occasion own = faulty.behaviour().occasion();
-        if (own == Occasion.WITNESS && spec.version() == 3) {
-            return Occasion.TESTIMONY;
-        }
-        return own == Occasion.NONE && needsSession ? Occasion.ANY_STEP : own;
+    /** Changed protocol files can only deviate in sessions. */
+    private static Occasion needed(SessionsSpec.Faulty faulty) {
+        return faulty.behaviour() == Behaviour.AS_WRITTEN && faulty.protocol() != null
+                ? Occasion.ANY_STEP
+                : faulty.behaviour().occasion();
     }
 }

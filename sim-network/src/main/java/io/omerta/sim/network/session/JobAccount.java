@@ -31,11 +31,9 @@ final class JobAccount {
 
     List<VmOffer> offers() {
         return known.stream()
-                .filter(provider ->
-                        world.network().kernel().now() >= world.spec().metered().fromNanos()
-                                && world.network().isUp(provider)
-                                && world.reach().isOpen(node, provider)
-                                && world.places().offers(provider))
+                .filter(provider -> world.network().isUp(provider)
+                        && world.reach().isOpen(node, provider)
+                        && world.places().offers(provider))
                 .map(this::offer)
                 .toList();
     }

@@ -286,7 +286,7 @@ final class JobRun {
 
     private void drive() {
         Scheduler running = scheduler;
-        if (running != null && world.spec().isMetered()) {
+        if (running != null) {
             deliver(running);
             events.add(new JobEvent.Tick(rentals.spentMicros()));
             deliver(running);
@@ -389,9 +389,9 @@ final class JobRun {
         return hasEnded() && rentals.open().isEmpty();
     }
 
-    /** How many tasks the run had no time for. Version 1 does no task in any time. */
+    /** How many tasks the run had no time for.  */
     int undone() {
-        return world.spec().isMetered() && !hasEnded() ? metrics.undone() : 0;
+        return hasEnded() ? 0 : metrics.undone();
     }
 
     JobMetrics metrics() {

@@ -30,13 +30,12 @@ final class LockTimes implements StepWatcher {
 
     @Override
     public void stepped(SessionStep step) {
-        if (!step.isOf("00") && !step.isOf("00@2") || !step.key().role().equals("Consumer")) {
+        if (!step.isOf("00@2") || !step.key().role().equals("Consumer")) {
             return;
         }
         Hash session = step.key().session();
         if (step.input() instanceof MachineInput.Triggered triggered
-                && (triggered.trigger().equals("initiate_lock")
-                        || triggered.trigger().equals("lock"))) {
+                && triggered.trigger().equals("lock")) {
             asked++;
             askedNanos.put(session, step.timeNanos());
         }

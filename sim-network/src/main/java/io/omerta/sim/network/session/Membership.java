@@ -19,7 +19,6 @@ final class Membership {
     private final RandomStreams streams;
     private final boolean isEstablished;
     private final BitSet original;
-    private final BitSet withWitnesses;
     private final BitSet strangers;
     private final @Nullable BitSet listed;
     private final Map<Integer, MembersSpec.Join> joins = new TreeMap<>();
@@ -34,7 +33,7 @@ final class Membership {
         NodeSelector founders = spec.founders();
         this.isEstablished = founders == null;
         this.original = selected(founders == null ? new NodeSelector.All() : founders, "founders");
-        this.withWitnesses = selected(spec.withWitnesses(), "with-witnesses");
+
         this.strangers = selected(metered.strangers(), "strangers");
         NodeSelector list = spec.listed();
         this.listed = list == null ? null : selected(list, "listed");
@@ -104,10 +103,6 @@ final class Membership {
 
     boolean isListed(int node, boolean isFaulty) {
         return listed == null ? !isFaulty && !isStranger(node) : listed.get(node);
-    }
-
-    boolean wantsWitnesses(int node) {
-        return withWitnesses.get(node);
     }
 
     /** Of a node that is not an original member. */

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
-/** What is served for receipts, and what is paid for: of sessions of version 2, in which at least one side is honest. */
+/** What is served for receipts, and what is paid for: of sessions in which at least one side is honest. */
 final class MeteringMarks implements SessionListener {
     private static final double MICROS = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;

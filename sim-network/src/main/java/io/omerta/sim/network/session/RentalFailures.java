@@ -1,15 +1,12 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.session.check.Absences;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.Variables;
-import io.omerta.sim.network.session.ledger.LedgerAudit;
-import io.omerta.sim.network.session.ledger.V2Checks;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
@@ -17,12 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /** Finds out why a rental failed. A consumer only sees silence or a refusal; the simulator also knows the network and the provider. */
 final class RentalFailures {
-    /** The reason that transaction 00 gives. */
-    private static final String NO_MONEY = "the account cannot spend so much";
 
     private record Declined(PeerId consumer, Decline reason, long atNanos) {}
 
@@ -30,25 +24,16 @@ final class RentalFailures {
     private final SessionPopulation population;
     private final Absences absences;
 
-    /** If clocks differ by a minute, v2's offers have expired. In v3 they can end a short rental before it begins. */
-    private final boolean isVersion3;
-
     /** By provider, those of the last minute. */
     private final Map<Integer, List<Declined>> declined = new LinkedHashMap<>();
 
-    private IntFunction<Optional<PeerLedger>> money = node -> Optional.empty();
     private String wrongClock = "";
 
-    RentalFailures(Network network, SessionPopulation population, Absences absences, int version) {
-        this.isVersion3 = version >= 3;
+    RentalFailures(Network network, SessionPopulation population, Absences absences) {
+
         this.network = network;
         this.population = population;
         this.absences = absences;
-    }
-
-    /** Gives it the ledgers of full nodes. */
-    void readLedgers(IntFunction<Optional<PeerLedger>> byNode) {
-        money = byNode;
     }
 
     void declined(int provider, PeerId consumer, Decline reason) {
@@ -64,12 +49,7 @@ final class RentalFailures {
     /** Why a consumer gives up its lock in this step. */
     String ofLock(SessionStep step) {
         String said = step.lockFailure();
-        if (said.equals(NO_MONEY)
-                && money.apply(step.node())
-                        .filter(V2Checks::holdsDisputedIncome)
-                        .isPresent()) {
-            return said + "; some of its income is disputed";
-        }
+
         int provider = step.isOf("00@2") && Variables.of(step.machine(), "provider") instanceof PeerId peer
                 ? population.addressOr(peer, -1)
                 : -1;
@@ -92,10 +72,11 @@ final class RentalFailures {
                 .filter(one -> one.consumer.equals(consumer) && isRecent(one))
                 .map(one -> one.reason.text())
                 .findFirst();
-        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= VirtualTime.MINUTE
-                && !(isVersion3 && reason.isPresent())) {
+        // Clocks that differ can end a short rental before it begins.
+        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= VirtualTime.MINUTE && reason.isEmpty()) {
             int node = Math.abs(errorNanos(provider)) > Math.abs(errorNanos(other)) ? provider : other;
-            wrongClock = LedgerAudit.clockError(network, node);
+            wrongClock = "the clock of " + network.population().id(node) + " is "
+                    + Math.round(Math.abs(errorNanos(node)) / 1e9) + " s " + (errorNanos(node) > 0 ? "fast" : "slow");
             return Optional.of(wrongClock);
         }
         return reason;
@@ -111,7 +92,7 @@ final class RentalFailures {
                 : List.of(Notice.warning(
                         WarningId.CLOCK_SKEW,
                         "clocks",
-                        "rentals failed because " + wrongClock + "; clocks must agree within "
-                                + (isVersion3 ? "a rental's length, and within a day" : "a minute")));
+                        "rentals failed because " + wrongClock
+                                + "; clocks must agree within a rental's length, and within a day"));
     }
 }

@@ -16,23 +16,8 @@ import java.util.function.LongSupplier;
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks implements StepWatcher {
     /** All states that {@link #stepped} asks for. */
-    private static final Interest COUNTED = Interest.arrivalsIn(
-            "LOCKED",
-            "SERVICE_PHASE",
-            "SERVING",
-            "RUNNING",
-            "RUNNING_OUT",
-            "SESSION_ENDED",
-            "ENDED",
-            "SETTLED",
-            "SETTLED_UNDER_PROTEST",
-            "PAID",
-            "CLOSED",
-            "RELEASED",
-            "UNRELEASED",
-            "FAILED",
-            "ABANDONED",
-            "UNWANTED");
+    private static final Interest COUNTED =
+            Interest.arrivalsIn("LOCKED", "SERVING", "RUNNING", "RUNNING_OUT", "ENDED", "PAID", "CLOSED", "FAILED");
 
     private final boolean runsMachines;
     private final LongSupplier nowNanos;
@@ -42,11 +27,9 @@ final class SessionMarks implements StepWatcher {
 
     private long begun;
     private long locked;
-    private final Set<Hash> refused = new LinkedHashSet<>();
     private long failed;
     private final Set<Hash> served = new LinkedHashSet<>();
     private long retired;
-    private long released;
     private long attested;
     private long settled;
     private long paid;
@@ -92,14 +75,12 @@ final class SessionMarks implements StepWatcher {
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        return (role.name().equals("Witness") ? Interest.NONE : COUNTED).andSending(SessionStep.LOCK_RESULT);
+        return role.name().equals("Witness") ? Interest.NONE : COUNTED;
     }
 
     @Override
     public void stepped(SessionStep step) {
-        if (step.isRefusal()) {
-            refused.add(step.key().session());
-        }
+
         if (!step.isArrival()) {
             return;
         }
@@ -117,16 +98,6 @@ final class SessionMarks implements StepWatcher {
         } else if (step.isOfClosing()) {
             settled += step.enters("Consumer", "PAID") ? 1 : 0;
             paid += step.enters("Provider", "CLOSED") ? 1 : 0;
-        } else if (step.isOf("00") && step.key().role().equals("Consumer")) {
-            locked += step.enters("Consumer", "LOCKED") ? 1 : 0;
-            released += step.enters("Consumer", "RELEASED") ? 1 : 0;
-        } else if (step.isOf("00") && step.enters("Provider", "SERVICE_PHASE")) {
-            served.add(step.key().session());
-        } else if (step.isOf("01") && step.enters("Consumer", "SESSION_ENDED")) {
-            attested++;
-        } else if (step.isOf("02")) {
-            settled += step.settles("Consumer") ? 1 : 0;
-            paid += step.settles("Provider") ? 1 : 0;
         }
     }
 
@@ -135,13 +106,7 @@ final class SessionMarks implements StepWatcher {
                 count("sessions.begun", "sessions begun", countDue()),
                 count("sessions.locked", "locks made", locked),
                 count("sessions.served", "final locks that a provider serves under", retired + served.size()),
-                count("sessions.refused", "locks refused by a cabal", refused.size()),
-                count(
-                        "sessions.contradicted",
-                        "locks that a cabal refused and a provider serves under",
-                        contradicted()),
                 count("sessions.failed", "locks that failed, refused ones included", failed),
-                count("sessions.released", "locks released", released),
                 count("sessions.attested", "sessions attested", attested),
                 count("sessions.settled", "settlements that the consumer recorded", settled),
                 count("sessions.paid", "settlements that the provider recorded", paid),
@@ -150,17 +115,13 @@ final class SessionMarks implements StepWatcher {
                 count("sessions.steps", "state machine steps", steps));
     }
 
-    private long contradicted() {
-        return served.stream().filter(refused::contains).count();
-    }
-
     private static Observation count(String name, String label, long value) {
         return Observation.count(name, label, value);
     }
 
     @Override
     public void retire(Hash session) {
-        if (!refused.contains(session) && served.remove(session)) {
+        if (served.remove(session)) {
             retired++;
         }
     }

@@ -32,28 +32,13 @@ import org.jspecify.annotations.Nullable;
  * it may take; a provider starts its machine when the lock is final; a consumer ends the session when it has used it.
  */
 final class SessionOwners {
-    private static final String ESCROW = "00";
-    private static final String LOCK = "initiate_lock";
-    private static final String MONEY_LOCK = "lock";
+    private static final String LOCK = "lock";
 
     /** Place of the amount among the arguments of {@link #LOCK}. */
     private static final int LOCK_AMOUNT = 2;
 
     /** States in which an owner may have something to do. */
-    private static final List<String> ANSWERED = List.of(
-            "RELEASED",
-            "EXPIRED",
-            "FAILED",
-            "SETTLED",
-            "SETTLED_UNDER_PROTEST",
-            "VM_PROVISIONING",
-            "CONNECTED",
-            "ABANDONED",
-            "STARTING",
-            "METERED",
-            "PAID",
-            "UNCLOSED",
-            "CLOSED");
+    private static final List<String> ANSWERED = List.of("FAILED", "STARTING", "METERED", "PAID", "UNCLOSED", "CLOSED");
 
     /** Gives a node a command after some time. */
     interface Commands {
@@ -75,7 +60,6 @@ final class SessionOwners {
     private final Set<Hash> ended = new LinkedHashSet<>();
     private final Set<Hash> closed = new LinkedHashSet<>();
     private final WithheldFunds withheld;
-    private final boolean isMetered;
     private long salts;
 
     SessionOwners(
@@ -87,14 +71,14 @@ final class SessionOwners {
             LongSupplier nowMillis,
             Commands commands) {
         this.spec = spec;
-        this.isMetered = spec.isMetered();
+
         this.population = population;
         this.marks = marks;
         this.economy = economy;
         this.machines = machines;
         this.nowMillis = nowMillis;
         this.commands = commands;
-        this.withheld = new WithheldFunds(spec, nowMillis);
+        this.withheld = new WithheldFunds(nowMillis);
     }
 
     /** From now on a node is not one of these owners' but another's. */
@@ -124,15 +108,7 @@ final class SessionOwners {
 
     /** Whether a consumer has an amount that none of its locks may take, and its node can lock it now. */
     boolean canAfford(int consumer, long amountMicros) {
-        long besidesMicros = isOfVersion2() ? withheld.micros(consumer) + withheld.chargeMicros() : 0;
-        return amountMicros <= freeMicros(consumer) - besidesMicros;
-    }
-
-    /** Whether a session that begins now is of version 2. */
-    private boolean isOfVersion2() {
-        long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
-        return isMetered
-                && sinceMillis >= TimeUnit.NANOSECONDS.toMillis(spec.metered().fromNanos());
+        return amountMicros <= freeMicros(consumer) - withheld.micros(consumer) - WithheldFunds.FEE_MICROS;
     }
 
     /** A consumer begins a session with a provider; gives its id. */
@@ -141,42 +117,28 @@ final class SessionOwners {
                 ByteString.of(ByteBuffer.allocate(Long.BYTES).putLong(++salts).array());
         Hash session = SessionId.of(
                 population.peer(consumer), salt, population.identities().hasher());
-        if (isOfVersion2()) {
-            trigger(
-                    consumer,
-                    new SessionKey(ESCROW + "@2", session, "Consumer"),
-                    MONEY_LOCK,
-                    0,
-                    salt,
-                    population.peer(provider),
-                    new Value.Int(amountMicros),
-                    new Value.Int(spec.arrivals().hourlyRateMicros()),
-                    new Value.Timestamp(lockEndMillis() + suspendedMillis(consumer)),
-                    ValueList.of(population.meters()));
-            return session;
-        }
         trigger(
                 consumer,
-                new SessionKey(ESCROW, session, "Consumer"),
+                new SessionKey("00@2", session, "Consumer"),
                 LOCK,
                 0,
                 salt,
                 population.peer(provider),
                 new Value.Int(amountMicros),
-                new Value.Int(spec.arrivals().hourlyRateMicros()));
+                new Value.Int(spec.arrivals().hourlyRateMicros()),
+                new Value.Timestamp(lockEndMillis() + suspendedMillis(consumer)),
+                ValueList.of(population.meters()));
         return session;
     }
 
-    /** A command waits until its node resumes. Before version 3 the lock's time runs meanwhile, and their traces are pinned. */
+    /** A command waits until its node resumes.  */
     private long suspendedMillis(int consumer) {
         long nowNanos = TimeUnit.MILLISECONDS.toNanos(nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS);
-        return spec.version() < 3
-                ? 0
-                : TimeUnit.NANOSECONDS.toMillis(
-                        population.members().hours(consumer).untilOnNanos(nowNanos));
+        return TimeUnit.NANOSECONDS.toMillis(
+                population.members().hours(consumer).untilOnNanos(nowNanos));
     }
 
-    /** When a lock of version 2 ends that is made now. */
+    /** When a lock ends that is made now. */
     long lockEndMillis() {
         return nowMillis.getAsLong()
                 + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
@@ -190,22 +152,11 @@ final class SessionOwners {
     /** A machine of a node has come into a state that is an {@link #arrival}. */
     void arrived(int node, SessionKey key, MachineView machine, String arrival) {
         switch (arrival) {
-            case "00.Consumer.RELEASED", "00.Consumer.FAILED", "02.Consumer.EXPIRED" -> free(node, key.session(), 0);
-            case "02.Consumer.SETTLED", "02.Consumer.SETTLED_UNDER_PROTEST" -> {
-                if (Variables.of(machine, "settlement") instanceof Struct settlement
-                        && settlement.get("payment") instanceof Value.Int payment
-                        && settlement.get("burn") instanceof Value.Int burn) {
-                    free(node, key.session(), payment.value() + burn.value());
-                    economy.settled(settlement);
-                }
-            }
             case "00@2.Consumer.FAILED" -> neverLocks(node, key);
-            case "00@2.Consumer.ABANDONED" -> close(node, key.session(), 0);
-            case "02@2.Consumer.PAID",
-                    "02@2.Consumer.UNCLOSED",
-                    "02@3.Consumer.PAID",
-                    "02@3.Consumer.UNCLOSED" -> close(node, key.session(), SessionPayment.micros(machine));
-            case "02@2.Provider.CLOSED", "02@3.Provider.CLOSED" -> {
+
+            case "02@3.Consumer.PAID", "02@3.Consumer.UNCLOSED" -> close(
+                    node, key.session(), SessionPayment.micros(machine));
+            case "02@3.Provider.CLOSED" -> {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
                         && closed.add(key.session())) {
@@ -218,25 +169,16 @@ final class SessionOwners {
                     economy.serves(key.session(), lock);
                 }
                 if (own(node) || providing.get(node)) {
-                    start(node, key, "ready");
+                    start(node, key);
                 }
             }
             case "01@2.Consumer.METERED" -> {
                 if (own(node)) {
                     leaveLater(node, key);
-                    endLater(node, key, "stop", "DONE");
+                    endLater(node, key);
                 }
             }
-            case "01.Provider.VM_PROVISIONING" -> {
-                if (own(node)) {
-                    start(node, key, "allocate_vm");
-                }
-            }
-            case "01.Consumer.CONNECTED" -> {
-                if (own(node)) {
-                    endLater(node, key, "request_cancel", "COMPLETED_NORMAL");
-                }
-            }
+
             default -> {}
         }
     }
@@ -257,27 +199,27 @@ final class SessionOwners {
         }
     }
 
-    /** A lock of version 2 is over: what it did not cost can be spent again in an hour. */
+    /** A lock is over: what it did not cost can be spent again once the closing has arrived. */
     private void close(int consumer, Hash session, long costMicros) {
         @Nullable Long micros = wanted.get(session);
         if (micros != null) {
-            withheld.closed(consumer, micros - costMicros);
+            withheld.received(consumer, micros - costMicros);
             free(consumer, session, costMicros);
         }
     }
 
-    private void start(int provider, SessionKey key, String command) {
+    private void start(int provider, SessionKey key) {
         if (spec.reach() == SessionsSpec.Reach.LOCK || !allocated.add(key.session())) {
             return;
         }
         if (machines == null) {
-            isUp(provider, key, command);
+            isUp(provider, key);
             return;
         }
         machines.begin(key.session(), provider, new MachineLives.Told() {
             @Override
             public void up() {
-                isUp(provider, key, command);
+                isUp(provider, key);
             }
 
             @Override
@@ -287,20 +229,20 @@ final class SessionOwners {
         });
     }
 
-    private void isUp(int provider, SessionKey key, String command) {
+    private void isUp(int provider, SessionKey key) {
         trigger(
                 provider,
                 key,
-                command,
+                "ready",
                 0,
                 population.machineOf(provider).peerId(),
                 ByteString.of(new byte[Hash.BYTES]),
                 new Text("198.51.100.1:51820"));
     }
 
-    private void endLater(int consumer, SessionKey key, String command, String reason) {
+    private void endLater(int consumer, SessionKey key) {
         if (ended.add(key.session())) {
-            trigger(consumer, key, command, spec.sessionNanos(), new Value.EnumMember(reason));
+            trigger(consumer, key, "stop", spec.sessionNanos(), new Value.EnumMember("DONE"));
         }
     }
 
@@ -325,19 +267,15 @@ final class SessionOwners {
 
     /** Whether a command asks for a lock. */
     static boolean locks(SessionCommand.Trigger command) {
-        return List.of(LOCK, MONEY_LOCK, "pay").contains(command.trigger());
+        return List.of(LOCK, "pay").contains(command.trigger());
     }
 
     /** A consumer's node has not taken the command for a lock, or has signed nothing. */
     void neverLocks(int consumer, SessionKey key) {
-        if (isCharged(key) && wanted.containsKey(key.session())) {
+        if (wanted.containsKey(key.session())) {
             withheld.refund(consumer);
         }
         free(consumer, key.session(), 0);
-    }
-
-    private static boolean isCharged(SessionKey lock) {
-        return !lock.transaction().equals(ESCROW);
     }
 
     /** Gives a node a command; what a lock asks for is bound from now on. */
@@ -345,9 +283,7 @@ final class SessionOwners {
         if (locks(command) && command.arguments().get(LOCK_AMOUNT) instanceof Value.Int amount) {
             boundMicros.merge(node, amount.value(), Long::sum);
             wanted.put(command.session().session(), amount.value());
-            if (isCharged(command.session())) {
-                withheld.charge(node);
-            }
+            withheld.charge(node);
             marks.beginsIn(delayNanos);
         }
         commands.give(node, command, delayNanos);

@@ -1,11 +1,8 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.crypto.PeerIndex;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.PeerDirectory;
@@ -21,7 +18,6 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -40,17 +36,16 @@ import org.jspecify.annotations.Nullable;
  * Who takes part: identities, roles, and what each had and knew when the run begins. Identities and chains are made when they are first
  * asked for.
  *
- * <p>Every provider recorded its acquaintances in its first hour and one of them again two hours before the run, when every
- * consumer recorded the providers that it deals with.
+ *
  */
 final class SessionPopulation implements PeerDirectory {
     /** What clocks show when the run begins. */
     static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
-    private static final long MEETING_MILLIS = TimeUnit.HOURS.toMillis(1);
-    private static final long LAST_RECORD_MILLIS = EPOCH_MILLIS - TimeUnit.HOURS.toMillis(2);
+    /** When the chains of all nodes began. */
+    private static final long BORN_MILLIS = EPOCH_MILLIS - TimeUnit.DAYS.toMillis(120);
 
-    /** Chains that all nodes together remember: the witnesses of a session read the same two. */
+    /** Chains that all nodes together remember. */
     private static final int SEGMENTS_MAX = 4096;
 
     /** Payloads that all nodes together remember of those that came as bytes, and as many results of functions. */
@@ -68,7 +63,6 @@ final class SessionPopulation implements PeerDirectory {
 
     private final int[] consumers;
     private final int[] providers;
-    private final int[] witnesses;
 
     /** Who signs in the place of consumers that leave. */
     private final int[] meters;
@@ -78,14 +72,12 @@ final class SessionPopulation implements PeerDirectory {
 
     private final @Nullable Conduct[] conducts;
     private final @Nullable SessionProtocol[] protocols;
-    private final int[] inventedSessions;
 
     /** The entry of {@code faulty} that each faulty node follows. */
     private final Map<Integer, Integer> faultyEntries = new LinkedHashMap<>();
 
     private final Map<Integer, Set<Integer>> namedProviders = new LinkedHashMap<>();
     private final Map<Integer, List<Integer>> providersKnown = new LinkedHashMap<>();
-    private final @Nullable Chain[] bases;
     private final @Nullable Chain[] chains;
     private final RandomStreams streams;
     private final @Nullable MachineLives machines;
@@ -97,15 +89,14 @@ final class SessionPopulation implements PeerDirectory {
         int nodes = population.nodes();
         this.spec = spec;
         this.streams = streams;
-        this.members =
-                new Membership(spec.isMetered() ? spec.metered() : SessionsSpec.Metered.USUAL, population, streams);
+        this.members = new Membership(spec.metered(), population, streams);
         this.identities = new Identities(spec.signing(), streams.seed(), nodes, defers(spec));
         this.identity = new NodeIdentity[nodes];
 
         NodeSelection selection = new NodeSelection(population);
         this.consumers = selected(selection, spec.roles().consumers(), "sessions.consumers");
         this.providers = selected(selection, spec.roles().providers(), "sessions.providers");
-        this.witnesses = selected(selection, spec.roles().witnesses(), "sessions.witnesses");
+
         SessionsSpec.Absence absence = spec.metered().absence();
         this.meters = absence == null ? new int[0] : selected(selection, absence.meters(), "sessions.meters");
         this.community = new int[nodes];
@@ -116,7 +107,7 @@ final class SessionPopulation implements PeerDirectory {
         }
         this.conducts = new Conduct[nodes];
         this.protocols = new SessionProtocol[nodes];
-        this.inventedSessions = new int[nodes];
+
         for (int i = 0; i < spec.faulty().size(); i++) {
             SessionsSpec.Faulty faulty = spec.faulty().get(i);
             for (int node : selected(selection, faulty.nodes(), "sessions.faulty." + i)) {
@@ -124,7 +115,6 @@ final class SessionPopulation implements PeerDirectory {
                     conducts[node] = faulty.behaviour();
                     faultyEntries.put(node, i);
                     protocols[node] = faulty.protocol();
-                    inventedSessions[node] = faulty.inventedSessions();
                 }
             }
         }
@@ -133,7 +123,7 @@ final class SessionPopulation implements PeerDirectory {
                     .computeIfAbsent(population.indexOf(lock.consumer()), consumer -> new LinkedHashSet<>())
                     .add(population.indexOf(lock.provider()));
         }
-        this.bases = new Chain[nodes];
+
         this.chains = new Chain[nodes];
     }
 
@@ -212,38 +202,25 @@ final class SessionPopulation implements PeerDirectory {
     }
 
     /**
-     * Makes one more identity for a node. Nobody has met it, and it owns nothing; but it knows the providers that the node
-     * knows, and its chain is as old as it likes.
+     * Makes one more identity for a node. Nobody has met it, and it owns nothing.
      *
      * @param number of the identity among the further ones of the node, from 1
      */
     Self alias(int node, int number) {
         NodeIdentity alias = identities.of((1L + number) * nodes() + node);
         aliases.put(alias.peerId(), node);
-        Chain chain = Chain.begin(bornMillis(), alias.signer(), identities.hasher());
-        for (int provider : isConsumer(node) ? providersOf(node) : List.<Integer>of()) {
-            chain = recorded(chain, alias, base(provider), LAST_RECORD_MILLIS);
-        }
-        return new Self(node, alias, chain);
+        return new Self(node, alias, begun(alias));
     }
 
     /** What all nodes together were given, micro-credits. */
     long givenMicros() {
-        return members.originals() * spec.accounts().balanceMicros();
+        return members.originals() * spec.balanceMicros();
     }
 
     /** What a peer was ever given, micro-credits. */
     long incomeMicros(PeerId peer) {
         int node = addresses.of(peer);
-        return node != PeerIndex.NONE && members.isOriginal(node)
-                ? spec.accounts().balanceMicros()
-                : 0;
-    }
-
-    /** The most that can be served to a peer in all; an honest one uses the same funds again when they are free. */
-    long creditMicros(PeerId peer) {
-        int node = addresses.of(peer);
-        return node == PeerIndex.NONE || conducts[node] == null ? Long.MAX_VALUE : incomeMicros(peer);
+        return node != PeerIndex.NONE && members.isOriginal(node) ? spec.balanceMicros() : 0;
     }
 
     /** Whether a provider has a machine when it says so. */
@@ -296,12 +273,12 @@ final class SessionPopulation implements PeerDirectory {
         protocols[node] = null;
     }
 
-    /** Whether a node recorded providers before the run. */
+    /** Whether a node knows providers. */
     boolean isConsumer(int node) {
         return Arrays.binarySearch(consumers, node) >= 0 || namedProviders.containsKey(node);
     }
 
-    /** The providers that a consumer recorded before the run: some drawn, and those that a lock of it names. */
+    /** The providers that a consumer knows: some drawn, and those that a lock of it names. */
     List<Integer> providersOf(int consumer) {
         return providersKnown.computeIfAbsent(consumer, this::drawnProviders);
     }
@@ -332,79 +309,19 @@ final class SessionPopulation implements PeerDirectory {
     Chain chain(int node) {
         Chain chain = chains[node];
         if (chain == null) {
-            chain = spec.startsWithHeads() ? base(node) : begun(node);
-            if (spec.startsWithHeads() && isConsumer(node)) {
-                for (int provider : providersOf(node)) {
-                    chain = recorded(chain, identity(node), base(provider), LAST_RECORD_MILLIS);
-                }
-            }
+            chain = begun(identity(node));
             chains[node] = chain;
         }
         return chain;
     }
 
-    /** Without the providers that the node recorded as a consumer. */
-    private Chain base(int node) {
-        Chain chain = bases[node];
-        if (chain == null) {
-            chain = begun(node);
-            if (Arrays.binarySearch(providers, node) >= 0 || isNamedProvider(node)) {
-                List<Integer> met = drawn(witnesses, node, spec.roles().acquaintances(), "sessions.acquaintances");
-                for (int witness : met) {
-                    chain = recorded(chain, identity(node), begun(witness), bornMillis() + MEETING_MILLIS);
-                }
-                if (inventedSessions[node] > 0) {
-                    chain = new InventedSessions(
-                                    spec.protocol().known(),
-                                    identities,
-                                    identity(node),
-                                    InventedSessions.firstName(node))
-                            .writtenTo(chain, inventedSessions[node]);
-                }
-                // That time has passed since shows only in a later block.
-                if (!met.isEmpty()) {
-                    chain = recorded(chain, identity(node), begun(met.get(0)), LAST_RECORD_MILLIS);
-                }
-            }
-            bases[node] = chain;
-        }
-        return chain;
-    }
-
-    private boolean isNamedProvider(int node) {
-        return namedProviders.values().stream().anyMatch(named -> named.contains(node));
-    }
-
-    private Chain begun(int node) {
-        return Chain.begin(bornMillis(), identity(node).signer(), identities.hasher());
-    }
-
-    private Chain recorded(Chain chain, NodeIdentity owner, Chain other, long timeMillis) {
-        PeerHead head = new PeerHead(other.checkpoint(), timeMillis);
-        return chain.append(head.toBody(), timeMillis, owner.signer(), identities.hasher());
-    }
-
-    /** What every whole peer has written down of everybody else before the run. */
-    List<byte[]> acquaintance() {
-        return acquaintance(IntStream.range(0, nodes()));
-    }
-
-    /** The same of some nodes. */
-    List<byte[]> acquaintance(IntStream nodes) {
-        List<SignedHeader> heads = nodes.mapToObj(node -> chain(node).head().signedHeader(identities.hasher()))
-                .toList();
-        List<byte[]> journal = new ArrayList<>(Peer.journalOf(heads, bornMillis()));
-        journal.addAll(Peer.journalOf(heads, EPOCH_MILLIS));
-        return journal;
+    private Chain begun(NodeIdentity owner) {
+        return Chain.begin(BORN_MILLIS, owner.signer(), identities.hasher());
     }
 
     /** What other hosts need to begin like these nodes. */
     SessionFounding founding() {
         return new SessionFounding(
                 IntStream.range(0, nodes()).mapToObj(identities::privateKey).toList(), EPOCH_MILLIS);
-    }
-
-    long bornMillis() {
-        return EPOCH_MILLIS - TimeUnit.NANOSECONDS.toMillis(spec.accounts().ageNanos());
     }
 }

@@ -3,10 +3,13 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.DeclaredProperties;
-import io.omerta.sim.network.session.check.OnlyLiarsAccused;
+import io.omerta.sim.network.session.check.MeteredEnds;
+import io.omerta.sim.network.session.check.NoHonestCondemned;
 import io.omerta.sim.network.session.check.Progress;
 import io.omerta.sim.network.session.check.SessionCheck;
+import io.omerta.sim.network.session.check.StepsHold;
 import io.omerta.sim.network.session.check.TakenOnce;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -14,48 +17,51 @@ import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The properties that must hold of all sessions, and their verdicts. */
 final class SessionProperties {
-    /** The checks that do not depend on the protocol version. */
-    record Common(
-            SessionCheck declared,
-            SessionCheck accusations,
-            Optional<SessionCheck> takenOnce,
-            Optional<SessionCheck> progress) {}
+
+    /** A stranger waits for two minutes, and the closing follows the end of service. */
+    private static final long LATEST_NANOS = VirtualTime.HOUR;
 
     private final boolean showsAll;
     private final List<String> required;
 
     private final List<SessionCheck> checks;
-    private final OnlyLiarsAccused accusations = new OnlyLiarsAccused();
     private final @Nullable Progress progress;
 
     SessionProperties(
             SessionsSpec spec,
             @Nullable Recovery recovery,
             SessionPopulation population,
-            SessionVersion version,
+            List<SessionCheck> ofLedgers,
             IntPredicate honest) {
         Predicate<PeerId> isFaulty = peer -> population.address(peer).stream().anyMatch(honest.negate());
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
-                version.checkedTransactions(),
+                spec.protocol().all(),
                 identities.hasher(),
                 identities.verifier(),
                 spec.checkedOneIn(),
                 spec.engine().execution());
         this.showsAll = spec.engine() == Engine.REFERENCE;
         this.required = spec.metered().requiredProperties();
-        this.progress = recovery == null ? null : version.progress(recovery);
-        Optional<SessionCheck> takenOnce =
-                spec.wire().isNone() ? Optional.empty() : Optional.of(new TakenOnce(isFaulty));
-        this.checks = List.copyOf(
-                version.checks(new Common(declared, accusations, takenOnce, Optional.ofNullable(progress))));
+        this.progress = recovery == null
+                ? null
+                : new Progress(recovery, spec.reach(), spec.metered().lockNanos() + LATEST_NANOS);
+        List<SessionCheck> all = new ArrayList<>(ofLedgers);
+        all.addAll(List.of(
+                new NoHonestCondemned(), new StepsHold(), new MeteredEnds(SessionPopulation.EPOCH_MILLIS), declared));
+        if (progress != null) {
+            all.add(progress);
+        }
+        if (!spec.wire().isNone()) {
+            all.add(new TakenOnce(isFaulty));
+        }
+        this.checks = List.copyOf(all);
     }
 
     List<SessionCheck> all() {
@@ -65,11 +71,6 @@ final class SessionProperties {
     /** Whether every check is to see every step, whatever it says of its interest. */
     boolean showsAll() {
         return showsAll;
-    }
-
-    /** Learns of accusations, which are no steps of machines. */
-    OnlyLiarsAccused accusations() {
-        return accusations;
     }
 
     /** A session begins between honest parties. */

@@ -134,20 +134,18 @@ final class SessionStarts {
         }
     }
 
-    /** Begins a session if the consumer can afford it, and tells whether it can. */
-    boolean begin(int consumer, int provider) {
+    /** Begins a session if the consumer can afford it. */
+    void begin(int consumer, int provider) {
         if (!isAtWork(consumer) || !isAtWork(provider)) {
             outOfHours++;
-            return false;
+            return;
         }
         long amountMicros = spec.arrivals().amountMicros();
-        boolean affordable = owners.canAfford(consumer, amountMicros);
-        if (affordable) {
+        if (owners.canAfford(consumer, amountMicros)) {
             listener.begins(consumer, provider, owners.lock(consumer, provider, amountMicros));
         } else {
             unaffordable++;
         }
-        return affordable;
     }
 
     private boolean isAtWork(int node) {

@@ -24,25 +24,18 @@ final class SessionTimes implements StepWatcher {
 
     /** A column of times. */
     private record Milestone(String column, Predicate<SessionStep> isReached) {
-        /** When the machine of a role came into a state, in one version of the protocol or the other. */
-        Milestone(String column, String transaction, String role, String state, String stateOfVersion2) {
-            this(
-                    column,
-                    step -> (state.equals("SETTLED")
-                                    ? step.settles(role)
-                                    : step.enters(role, state) && step.isOf(transaction))
-                            || step.enters(role, stateOfVersion2)
-                                    && (step.isOf(transaction + "@2") || step.isOf(transaction + "@3")));
+        /** When the machine of a role came into a state. */
+        Milestone(String column, String transaction, String role, String state) {
+            this(column, step -> step.isOf(transaction) && step.enters(role, state));
         }
     }
 
     private static final List<Milestone> MILESTONES = List.of(
-            new Milestone("locked_s", "00", "Consumer", "LOCKED", "LOCKED"),
-            new Milestone("served_s", "00", "Provider", "SERVICE_PHASE", "SERVING"),
-            new Milestone("ended_s", "01", "Consumer", "SESSION_ENDED", "ENDED"),
-            new Milestone("settled_s", "02", "Consumer", "SETTLED", "PAID"),
-            new Milestone("paid_s", "02", "Provider", "SETTLED", "CLOSED"),
-            new Milestone("released_s", "00", "Consumer", "RELEASED", "ABANDONED"),
+            new Milestone("locked_s", "00@2", "Consumer", "LOCKED"),
+            new Milestone("served_s", "00@2", "Provider", "SERVING"),
+            new Milestone("ended_s", "01@2", "Consumer", "ENDED"),
+            new Milestone("settled_s", "02@3", "Consumer", "PAID"),
+            new Milestone("paid_s", "02@3", "Provider", "CLOSED"),
             new Milestone("failed_s", SessionStep::failsLock));
 
     private final RentalFailures causes;
@@ -98,9 +91,7 @@ final class SessionTimes implements StepWatcher {
         if (step.failsLock()) {
             return causes.ofLock(step);
         }
-        if (step.isOf("00@2") && step.enters("Consumer", "WITHDRAWN")) {
-            return "the witnesses did not sign";
-        }
+
         if (step.isOf("00@2") && step.enters("Provider", "WAITING")) {
             return "the provider waits until it can rely on the lock";
         }

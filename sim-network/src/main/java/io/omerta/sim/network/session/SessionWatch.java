@@ -12,10 +12,8 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.session.check.Absences;
-import io.omerta.sim.network.session.check.OnlyLiarsAccused;
 import io.omerta.sim.network.session.check.SessionBook;
 import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.SignedBlock;
@@ -23,7 +21,6 @@ import io.omerta.sim.network.session.check.StepAudience;
 import io.omerta.sim.network.session.check.StepWatcher;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +43,6 @@ final class SessionWatch implements NodeLifecycle {
     private final List<WatchedRole> roles = new ArrayList<>();
     private final SessionMarks marks;
     private final SessionOwners owners;
-    private final OnlyLiarsAccused accusations;
-    private final ProofSpread proofs;
     private final LockTimes locks = new LockTimes();
     private final LockFailures failures;
     private final SessionTimes times;
@@ -75,7 +70,6 @@ final class SessionWatch implements NodeLifecycle {
             SessionProperties properties,
             SessionMarks marks,
             SessionOwners owners,
-            ProofSpread proofs,
             TransitionCounts transitions,
             Absences absences,
             RentalFailures causes,
@@ -89,13 +83,12 @@ final class SessionWatch implements NodeLifecycle {
         this.checks = properties.all().toArray(SessionCheck[]::new);
         this.counters = List.of(marks, locks, failures, times, underWay);
         this.watchers = new ArrayList<>(counters);
-        this.watchers.add(proofs);
+
         this.watchers.addAll(properties.all());
         this.showsAll = properties.showsAll();
         this.marks = marks;
         this.owners = owners;
-        this.accusations = properties.accusations();
-        this.proofs = proofs;
+
         this.transitions = transitions;
         this.nowNanos = nowNanos;
         this.honest = new boolean[population.nodes()];
@@ -151,15 +144,6 @@ final class SessionWatch implements NodeLifecycle {
         };
     }
 
-    /** A node has verified a proof that a peer contradicted himself. */
-    void accused(int node, PeerId culprit) {
-        if (!paused && honest[node]) {
-            OptionalInt address = population.address(culprit);
-            accusations.accused(nowNanos.getAsLong(), node, culprit, address.isPresent() && honest[address.getAsInt()]);
-            proofs.proved(nowNanos.getAsLong(), node, culprit);
-        }
-    }
-
     /** What honest consumers see of the service. */
     SessionTimes times() {
         return times;
@@ -184,15 +168,6 @@ final class SessionWatch implements NodeLifecycle {
     /** Whether a node has kept to the protocol all along. */
     boolean isHonest(int node) {
         return honest[node];
-    }
-
-    /** How many nodes have kept to the protocol all along. */
-    int honestNodes() {
-        int count = 0;
-        for (boolean each : honest) {
-            count += each ? 1 : 0;
-        }
-        return count;
     }
 
     /** What the nodes did that do not keep to the protocol. */

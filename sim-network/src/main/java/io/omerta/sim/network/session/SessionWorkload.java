@@ -5,7 +5,6 @@ import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
-import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
@@ -67,26 +66,24 @@ public final class SessionWorkload implements Workload {
     private final DailySessions daily;
     private final SessionWatch watch;
     private final SessionProperties properties;
-    private final ProofSpread proofs;
     private final NetworkAttacker attacker;
     private final TransitionCounts transitions;
     private final SimHost host;
     private final SessionStarts starts;
-    private final SessionVersion version;
+    private final SessionLedgers ledgers;
     private final TrafficMetrics traffic = new TrafficMetrics(HEADER_BYTES);
     private final RentalFailures failures;
 
     /** What consumers have to do, if there is a job. */
     private final @Nullable SimulatedJobs job;
 
-    /** The full nodes, if the nodes are such. */
-    private final @Nullable WholePeers whole;
+    private final WholePeers whole;
 
     private boolean ended;
 
     /**
      * @param recovery what is asked after the last fault, or null for nothing
-     * @param overlay who gossips with whom, if nodes learn of each other by that
+     * @param overlay who gossips with whom
      * @param choice of the nodes that have an owner who decides for himself
      * @param nodesMayRestart whether any node may need its journal
      */
@@ -109,13 +106,9 @@ public final class SessionWorkload implements Workload {
                 ? null
                 : new MachineLives(law == null ? new SessionsSpec.Machines(0, 0, 0) : law, network, streams);
         this.population = new SessionPopulation(spec, nodes, streams, machines);
-        Acquaintances setups =
-                spec.isMetered() ? new Acquaintances(population, spec, eclipsed(overlay, streams)) : null;
-        this.overlay = spec.isMetered() || spec.knowledge() == SessionsSpec.Knowledge.GOSSIP
-                ? eclipsed(setups == null ? overlay : setups.withLinksToAnchors(overlay, streams), streams)
-                : Overlay.unconnected(nodes.nodes());
-        CurrentKnowledge chains = new CurrentKnowledge(population);
-        this.economy = new SessionEconomy(population, chains, SessionsV1.trust(spec, population.identities()));
+        Acquaintances setups = new Acquaintances(population, spec, eclipsed(overlay, streams));
+        this.overlay = eclipsed(setups.withLinksToAnchors(overlay, streams), streams);
+        this.economy = new SessionEconomy(population);
         SessionOwners.Commands commands = (node, command, delayNanos) -> {
             Input.Command input = command.toInput();
             command(node, input, kernel.now() + delayNanos);
@@ -134,45 +127,32 @@ public final class SessionWorkload implements Workload {
                 ? null
                 : new SimulatedJobs(spec, task, network, population, owners, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
-        this.failures = new RentalFailures(network, population, absences, spec.version());
-        V3Nodes third = setups == null || spec.ledger() == null
-                ? null
-                : new V3Nodes(spec, spec.ledger(), population, nodes, setups);
-        this.whole = spec.isOfWholePeers()
-                ? new WholePeers(population, spec, this.overlay, reach, failures, setups, third)
-                : null;
-        if (whole != null) {
-            failures.readLedgers(whole::money);
-        }
-        this.version = whole == null || setups == null
-                ? new SessionsV1(spec, population, economy)
-                : withLedger(
-                        new FullNodeFacts(network, population, whole, setups, reach, absences, this::isHonest), third);
-        this.properties = new SessionProperties(spec, recovery, population, version, this::isHonest);
-        this.proofs = new ProofSpread(TimeUnit.MILLISECONDS.toNanos(WholePeers.ROUND_MILLIS), population::creditMicros);
+        this.failures = new RentalFailures(network, population, absences);
+        V3Nodes disks = new V3Nodes(spec, spec.ledger(), population, nodes, setups);
+        this.whole = new WholePeers(population, spec, reach, failures, disks);
+        this.ledgers = new SessionLedgers(
+                spec,
+                new FullNodeFacts(network, population, whole, reach, absences, this::isHonest),
+                disks,
+                this.overlay,
+                this::host,
+                traffic);
+        this.properties = new SessionProperties(spec, recovery, population, ledgers.checks(), this::isHonest);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
-        this.watch = new SessionWatch(
-                population, properties, marks, owners, proofs, transitions, absences, failures, kernel::now);
+        this.watch =
+                new SessionWatch(population, properties, marks, owners, transitions, absences, failures, kernel::now);
         network.addLifecycle(watch);
         if (machines != null) {
             network.addLifecycle(machines);
             watch.listen(machines);
         }
-        this.attacker =
-                new NetworkAttacker(spec.wire(), spec.isOfWholePeers() ? 1 : 0, streams.stream("sessions.wire"));
+        this.attacker = new NetworkAttacker(spec.wire(), 1, streams.stream("sessions.wire"));
         SimHostOptions defaults = SimHostOptions.DEFAULT;
-        MachineFactory peers = new SessionNodes(
-                population,
-                spec.protocol(),
-                limits(),
-                watch,
-                whole,
-                spec.knowledge() == SessionsSpec.Knowledge.CURRENT ? chains : null,
-                economy);
+        MachineFactory peers = new SessionNodes(population, spec.protocol(), watch, whole);
         this.host = new SimHost(
                 network,
                 "protocol",
-                version.attach(watch, peers),
+                ledgers.attach(watch, peers),
                 new SimHostOptions(
                         defaults.limits(),
                         HEADER_BYTES,
@@ -199,33 +179,15 @@ public final class SessionWorkload implements Workload {
                         properties.begins(session, kernel.now());
                     }
                 });
-        this.daily = new DailySessions(
-                spec,
-                kernel,
-                population,
-                consumers,
-                // Nothing that version 2 decides depends on how far a chain is.
-                spec.isMetered() ? new CurrentKnowledge(population) : chains,
-                economy,
-                streams.stream("sessions.daily"),
-                commands,
-                starts::begin);
-    }
-
-    private SessionVersion withLedger(FullNodeFacts facts, @Nullable V3Nodes third) {
-        return third == null
-                ? new SessionsV2(spec, population, facts, overlay, facts.reach(), kernel, this::isHonest)
-                : new SessionsV3(spec, facts, third, overlay, () -> host, traffic);
+        this.daily =
+                new DailySessions(spec, kernel, population, consumers, streams.stream("sessions.daily"), starts::begin);
     }
 
     private final class HostEvents implements HostListener {
-        private final boolean sendsFrames = spec.isOfWholePeers();
 
         @Override
         public void onSent(int from, int to, Parcel payload) {
-            if (sendsFrames) {
-                traffic.count(kernel.now(), from, to, payload);
-            }
+            traffic.count(kernel.now(), from, to, payload);
         }
 
         /** Owners do not wait for what they have asked of a node that was down. */
@@ -238,6 +200,10 @@ public final class SessionWorkload implements Workload {
                 }
             }
         }
+    }
+
+    private SimHost host() {
+        return host;
     }
 
     private boolean isHonest(int node) {
@@ -279,7 +245,7 @@ public final class SessionWorkload implements Workload {
 
     /** The ledger of a node as it is now; empty while the node is down. */
     public Optional<PeerLedger> ledger(int node) {
-        return Optional.ofNullable(whole).flatMap(peers -> peers.money(node));
+        return whole.money(node);
     }
 
     /** What the nodes begin with. */
@@ -298,10 +264,6 @@ public final class SessionWorkload implements Workload {
         return EclipsedOverlay.of(overlay, victims, by);
     }
 
-    private SessionLimits limits() {
-        return SessionLimits.DEFAULT.withOpeningsGivingWay(spec.openingsGiveWay());
-    }
-
     private void command(int node, Input.Command input, long timeNanos) {
         host.command(node, input.name(), input.argument(), timeNanos);
     }
@@ -315,12 +277,7 @@ public final class SessionWorkload implements Workload {
             job.start();
         }
         owners.begin();
-        version.start();
-    }
-
-    /** What comes of the sessions in money and trust. */
-    public SessionEconomy economy() {
-        return economy;
+        ledgers.start();
     }
 
     /** Ends with the job if there is one; else with the last timer, or at the duration of the run. */
@@ -345,9 +302,8 @@ public final class SessionWorkload implements Workload {
                 "sessions that a consumer could not afford to begin",
                 "",
                 starts.unaffordable()));
-        observations.addAll(version.observations(starts));
-        observations.addAll(
-                economy.observations(spec.knowledge() == SessionsSpec.Knowledge.CURRENT, version.feesMicros()));
+        observations.addAll(ledgers.observations(starts));
+        observations.addAll(economy.observations(ledgers.feesMicros()));
         observations.addAll(watch.locks().observations());
         observations.addAll(watch.refusals().ofCrowds());
         if (job != null) {
@@ -360,15 +316,10 @@ public final class SessionWorkload implements Workload {
         if (!spec.faulty().isEmpty()) {
             observations.addAll(watch.faulty().observations());
         }
-        if (spec.isOfWholePeers()) {
-            if (spec.version() < 3) { // in v3 a fork convicts nobody
-                observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
-            }
-            observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
-            observations.addAll(traffic.observations());
-        }
+        observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
+        observations.addAll(traffic.observations());
         observations.addAll(properties.observations());
-        List<String> lead = version.lead();
+        List<String> lead = ledgers.lead();
         observations.sort(
                 Comparator.comparingInt(each -> lead.contains(each.name()) ? lead.indexOf(each.name()) : lead.size()));
         return observations;
@@ -377,7 +328,7 @@ public final class SessionWorkload implements Workload {
     private void end() {
         if (!ended) {
             ended = true;
-            version.end();
+            ledgers.end();
             // Where nothing is left to happen, what has not ended never will.
             watch.end(kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now());
         }
@@ -393,7 +344,7 @@ public final class SessionWorkload implements Workload {
         List<Panel> panels = new ArrayList<>(job == null ? List.of() : List.of(job.panel()));
         panels.add(watch.underWay().panel(kernel.now()));
         panels.add(watch.failures().panel());
-        panels.addAll(version.panels());
+        panels.addAll(ledgers.panels());
         return panels;
     }
 
@@ -401,15 +352,15 @@ public final class SessionWorkload implements Workload {
     public Highlights highlights() {
         return new Highlights(
                 "",
-                job == null ? version.lead() : job.lead(),
-                Stream.concat(population.members().nights(kernel.now()).stream(), version.marks().stream())
+                job == null ? ledgers.lead() : job.lead(),
+                Stream.concat(population.members().nights(kernel.now()).stream(), ledgers.marks().stream())
                         .toList(),
-                version.losses());
+                ledgers.losses());
     }
 
     /** A chart of the network, by the kinds of frames if it shows traffic. */
     public Panel byKind(Panel ofNetwork) {
-        return spec.isOfWholePeers() ? traffic.byKind(ofNetwork, kernel.now()) : ofNetwork;
+        return traffic.byKind(ofNetwork, kernel.now());
     }
 
     /** The warm-up has ended. It applies to the charts of the network, and not to sessions. */
@@ -420,7 +371,7 @@ public final class SessionWorkload implements Workload {
     @Override
     public List<Notice> notices() {
         end();
-        return Stream.of(watch.acts().notices(spec), failures.notices(), version.notices())
+        return Stream.of(watch.acts().notices(spec), failures.notices(), ledgers.notices())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -16,8 +16,7 @@ import java.util.Set;
 /** How many sessions have begun and are neither settled nor given up, as their honest consumers see it. */
 final class SessionsUnderWay implements StepWatcher {
     /** States of a consumer after which nothing more can come of a session. */
-    private static final Set<String> ENDS = new LinkedHashSet<>(
-            List.of("SETTLED", "PAID", "UNCLOSED", "RELEASED", "UNRELEASED", "FAILED", "ABANDONED"));
+    private static final Set<String> ENDS = new LinkedHashSet<>(List.of("PAID", "UNCLOSED", "FAILED"));
 
     private final LevelTimeline level = new LevelTimeline(0);
     private final Set<Hash> open = new LinkedHashSet<>();

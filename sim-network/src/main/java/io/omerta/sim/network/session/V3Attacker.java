@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a {@link Behaviour} means for the duties of a protocol v3 peer. A double spender does not repeat the entry that has lost. A
+ * What a {@link Behaviour} means for the duties of a peer. A double spender does not repeat the entry that has lost. A
  * silent witness signs no testimony, and a two-faced one testifies for everything that it sees, rivals included.
  */
 final class V3Attacker implements V3Observer {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The founding of a simulated protocol v3 network, and the disks of its nodes. Balances are admissions that every node begins with. */
+/** The founding of a simulated network, and the disks of its nodes. Balances are admissions that every node begins with. */
 final class V3Nodes {
     /** A replication has one network, so any id will do. */
     private static final Hash NETWORK = Hash.ofWords(0, 0, 0, 3);
@@ -68,7 +68,7 @@ final class V3Nodes {
         Identities identities = population.identities();
         MoneyTerms locks = MoneyTerms.of(new TreeMap<>())
                 .with(acquaintances.terms().rules())
-                .withGrace((long) LedgerSpec.graceDays(spec.metered().graceDays()) * MoneyTerms.DAY, 0);
+                .withGrace((long) spec.metered().graceDays() * MoneyTerms.DAY, 0);
         Network network = new Network(NETWORK, locks, ledger.terms());
         this.founding = Founding.of(
                 new Reader(network, identities.hasher(), identities.verifier()),

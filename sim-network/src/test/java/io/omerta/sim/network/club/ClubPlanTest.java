@@ -28,15 +28,13 @@ class ClubPlanTest {
                         180,
                         1.5,
                         new ClubSpec.Mishaps(chance, chance / 10, chance, chance, chance, chance, chance),
-                        true,
                         false,
                         ClubSpec.FormerKeys.LISTED,
                         14,
                         List.of(),
-                        15_000,
                         new SessionProtocol(List.of(), 0, ChangedTransactions.NONE),
                         hardships,
-                        null),
+                        new ClubSpec.Ledger(0, 0, List.of())),
                 nodes,
                 new RandomStreams(seed));
     }

@@ -3,7 +3,6 @@ package io.omerta.sim.network.workload;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.node.TrustLimits;
-import io.omerta.protocol.v3.statement.Network;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import java.util.List;
@@ -11,7 +10,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ledger of a protocol v3 network: who holds its offices, and whom it trusts.
+ * The ledger of a network: who holds its offices, and whom it trusts.
  *
  * @param steward id of a node, or null for the first honest one
  * @param witnesses besides the steward; null for the first honest members, so that there are 1, 4 or 7 in all
@@ -46,10 +45,5 @@ public record LedgerSpec(
 
     public LedgerTerms terms() {
         return new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), without);
-    }
-
-    /** The grace period of a v3 network whose scenario asks for so many days. */
-    public static int graceDays(int wantedDays) {
-        return Math.max(wantedDays, Network.GRACE_DAYS_MIN);
     }
 }

@@ -1,19 +1,16 @@
 package io.omerta.sim.network.workload;
 
-import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a protocol v2 network: who founded it, who joins, when they work and who uses witnesses.
+ * The members of a network: who founded it, who joins, and when they work.
  *
  * @param founders of a network that is created when the run starts; null for an established one, whose members have traded before
  * @param joins of two entries that select a node, the first applies
  * @param officeHours of two entries that select a node, the first applies
- * @param withWitnesses members that turn witnesses on; without a grace period, all use them
- * @param provenNanos how long a new node must have listened to a member before it names that one as a witness
  * @param listed the nodes on the member list; null for all but strangers and faulty nodes
  */
 @API(status = API.Status.STABLE)
@@ -21,26 +18,13 @@ public record MembersSpec(
         @Nullable NodeSelector founders,
         List<Join> joins,
         List<OfficeHours> officeHours,
-        NodeSelector withWitnesses,
-        long provenNanos,
         @Nullable NodeSelector listed) {
     /** An established network whose members are always online. */
-    public static final MembersSpec USUAL =
-            new MembersSpec(null, List.of(), List.of(), new NodeSelector.Fraction(0), VirtualTime.DAY);
+    public static final MembersSpec USUAL = new MembersSpec(null, List.of(), List.of(), null);
 
     public MembersSpec {
         joins = List.copyOf(joins);
         officeHours = List.copyOf(officeHours);
-    }
-
-    /** With the default member list. */
-    public MembersSpec(
-            @Nullable NodeSelector founders,
-            List<Join> joins,
-            List<OfficeHours> officeHours,
-            NodeSelector withWitnesses,
-            long provenNanos) {
-        this(founders, joins, officeHours, withWitnesses, provenNanos, null);
     }
 
     /**

@@ -73,7 +73,7 @@ final class FullNodes {
         this.members = arena.members;
         this.network = network;
         this.honest = honest;
-        this.transactions = challenge.protocol().with(challenge.protocolVersion(), challenge.planted());
+        this.transactions = challenge.protocol().with(challenge.planted());
         this.programs = Programs.of(transactions, members.identity(members.peer(0)));
         this.attacker = new AttackerSessions(this);
         this.hires = new Hires(this);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Every machine of version 2 ends, whatever is lost: two hours after its lock's end nothing can be claimed any more, and an hour
+ * Every machine ends, whatever is lost: two hours after its lock's end nothing can be claimed any more, and an hour
  * later everybody has given up asking. Those who make a lock do so until nobody's signature is needed any more, a day at most, and
  * another day if that is true of the lock before it. Time in which a machine's node was down, paused or asleep does not count.
  */
@@ -74,10 +74,10 @@ public final class MeteredEnds implements SessionCheck {
     private long endNanos(SessionBook.Entry entry) {
         SessionKey key = entry.key();
         if (key.transaction().equals("00@2")) {
-            // A lock that a witness has seen is signed or given up, however long that takes: the next one waits for it.
+            // Its states have no lock yet, or wait for a provider.
             return -1;
         }
-        boolean isClosing = ShippedTransactions.isClosing(key.transaction());
+        boolean isClosing = key.transaction().equals(ShippedTransactions.CLOSING_V3.id());
         boolean claims = isClosing && key.role().equals("Provider");
         return claims ? servedUntilNanos.getOrDefault(key.session(), -1L) : endNanos(entry.machine(), isClosing);
     }

@@ -28,18 +28,6 @@ public final class Progress implements SessionCheck {
     private final Findings findings = new Findings();
     private int overslept;
 
-    /** @param bounds say how long a session may take */
-    public Progress(Recovery recovery, Reach reach, SessionBounds bounds) {
-        this(
-                recovery,
-                reach,
-                switch (reach) {
-                    case LOCK -> bounds.lockedNanos();
-                    case ATTESTATION -> bounds.attestedNanos();
-                    case SETTLEMENT -> bounds.settledNanos();
-                });
-    }
-
     /** @param boundNanos how long a session may take */
     public Progress(Recovery recovery, Reach reach, long boundNanos) {
         this.recovery = recovery;
@@ -98,10 +86,9 @@ public final class Progress implements SessionCheck {
     public void stepped(SessionStep step) {
         boolean isEnd =
                 switch (reach) {
-                    case LOCK -> isIn(step, "00", "LOCKED") || isIn(step, "00@2", "LOCKED");
-                    case ATTESTATION -> isIn(step, "01", "SESSION_ENDED") || isIn(step, "01@2", "ENDED");
-                    case SETTLEMENT -> step.settles("Consumer")
-                            || (step.isOfClosing() && step.enters("Consumer", "PAID"));
+                    case LOCK -> isIn(step, "00@2", "LOCKED");
+                    case ATTESTATION -> isIn(step, "01@2", "ENDED");
+                    case SETTLEMENT -> isIn(step, "02@3", "PAID");
                 };
         if (step.failsLock()) {
             failures.put(step.key().session(), ": " + step.lockFailure());

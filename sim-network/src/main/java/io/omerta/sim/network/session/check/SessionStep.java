@@ -10,9 +10,7 @@ import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
-import io.omerta.protocol.wire.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -35,9 +33,6 @@ public record SessionStep(
         @Nullable MachineView before,
         Supplier<Map<String, List<Instance>>> session) {
     private static final int REASON_CHARACTERS_MAX = 100;
-
-    /** The message in which witnesses tell what they have decided. */
-    public static final String LOCK_RESULT = "LOCK_RESULT_FOR_SIGNATURE";
 
     /** Of a step from one configuration to another. */
     public SessionStep(
@@ -86,27 +81,15 @@ public record SessionStep(
         return isArrival() && state().equals(state) && key.role().equals(role);
     }
 
-    /** Whether a party of version 1 has recorded the settlement for good by this step, gladly or not. */
-    public boolean settles(String role) {
-        return isOf("02") && (enters(role, "SETTLED") || enters(role, "SETTLED_UNDER_PROTEST"));
-    }
-
-    /** Whether its consumer gives a lock up by this step: it was not made, came too late, or could not be released. */
+    /** Whether its consumer gives a lock up by this step. */
     public boolean failsLock() {
-        if (isOf("00@2")) {
-            return enters("Consumer", "FAILED") || enters("Consumer", "ABANDONED") || enters("Consumer", "UNWANTED");
-        }
-        return isOf("00") && (enters("Consumer", "FAILED") || enters("Consumer", "UNRELEASED"));
+        return isOf("00@2") && enters("Consumer", "FAILED");
     }
 
     /** Why it does, in words. */
     public String lockFailure() {
-        if (!(Variables.of(machine(), isOf("00") ? "reject_reason" : "reason") instanceof Text reason)) {
-            return switch (state()) {
-                case "ABANDONED" -> "the witnesses did not sign";
-                case "UNWANTED" -> "signed when the offer had expired";
-                default -> state();
-            };
+        if (!(Variables.of(machine(), "reason") instanceof Text reason)) {
+            return state();
         }
         return reason.text()
                 .codePoints()
@@ -120,25 +103,9 @@ public record SessionStep(
         return key.transaction().equals(transaction);
     }
 
-    /** Whether it is of transaction 02 in protocol v2 or v3. */
+    /** Whether it is of transaction 02 . */
     public boolean isOfClosing() {
-        return ShippedTransactions.isClosing(key.transaction());
-    }
-
-    /** Whether a witness tells that its cabal has refused a lock. */
-    public boolean isRefusal() {
-        List<MachineEffect> effects = effects();
-        for (int i = 0; i < effects.size(); i++) {
-            if (effects.get(i) instanceof MachineEffect.Send send
-                    && send.message().name().equals(LOCK_RESULT)
-                    && send.body().get("result") instanceof Struct result
-                    && result.get("decision") instanceof Struct decision
-                    && decision.get("status") instanceof Value.EnumMember status
-                    && status.name().equals("REJECTED")) {
-                return true;
-            }
-        }
-        return false;
+        return isOf(ShippedTransactions.CLOSING_V3.id());
     }
 
     @Override

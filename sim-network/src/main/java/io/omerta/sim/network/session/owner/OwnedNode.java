@@ -19,15 +19,15 @@ public interface OwnedNode {
     /** The identity of the machine that the node rents out. */
     PeerId machine();
 
-    /** The providers that the node had recorded on its chain when the run began; none if it is no consumer. */
+    /** The providers that the node knew when the run began; none if it is no consumer. */
     List<PeerId> providers();
 
-    /** Whom locks of version 2 name as meters: five, or none. */
+    /** Whom locks name as meters: five, or none. */
     default List<PeerId> meters() {
         return List.of();
     }
 
-    /** Until when a lock of version 2 that is made now usually lasts, by the clocks of nodes. */
+    /** Until when a lock that is made now usually lasts, by the clocks of nodes. */
     default long usualEndMillis() {
         return 0;
     }

@@ -17,7 +17,6 @@ import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
@@ -32,8 +31,6 @@ import java.util.Map;
 
 /** Steps and blocks for checks to see, as a run would show them. */
 final class Cases {
-    static final TransactionSpec ESCROW = ShippedTransactions.ESCROW_LOCK.compile();
-    static final TransactionSpec SETTLEMENT = ShippedTransactions.SETTLEMENT.compile();
     static final Hash SESSION = hash(1);
     static final long SECOND = 1_000_000_000;
 
@@ -106,31 +103,6 @@ final class Cases {
                     ImportSource.none())
             .requireModel());
 
-    /** A consumer that takes any settlement. */
-    static final TransactionSpec CREDULOUS_SETTLEMENT = TransactionSpec.compile(Checker.check(
-                    Source.of(
-                            "credulous-settlement.omt",
-                            """
-            transaction 02 "Credulous" "A consumer that takes any settlement"
-
-            actor Consumer "Takes" (
-                store (
-                    settlement_hash hash
-                )
-
-                trigger believe(settlement_hash hash) in [IDLE] "It is settled"
-
-                state IDLE initial idle
-                state SETTLED terminal
-
-                IDLE -> SETTLED on believe (
-                    store settlement_hash
-                )
-            )
-            """),
-                    ImportSource.none())
-            .requireModel());
-
     private Cases() {}
 
     static Hash hash(int number) {
@@ -156,74 +128,9 @@ final class Cases {
         return new SignedBlock(second * SECOND, node, peer(node), block);
     }
 
-    static SignedBlock reservation(int node, long second, int session, long micros, long untilSecond) {
-        return block(
-                node,
-                second,
-                "WITNESS_RESERVATION",
-                "session_id",
-                hash(session),
-                "consumer",
-                peer(100),
-                "amount",
-                new Value.Int(micros),
-                "expires_at",
-                new Value.Timestamp(untilSecond * 1000));
-    }
-
-    static SignedBlock held(int node, long second, String type, int session, long micros) {
-        return block(
-                node,
-                second,
-                type,
-                "session_id",
-                hash(session),
-                "consumer",
-                peer(100),
-                "amount",
-                new Value.Int(micros));
-    }
-
-    static SignedBlock funds(int node, long second, String type, long micros) {
-        return block(node, second, type, "session_id", SESSION, "amount", new Value.Int(micros));
-    }
-
-    /** A block with a settlement of an escrow. */
-    static SignedBlock settled(int node, long second, String type, long escrow, long payment, long burn, long refund) {
-        Struct settlement = Struct.of(
-                StructShape.of("Settlement", "escrow", "payment", "burn", "refund"),
-                new Value.Int(escrow),
-                new Value.Int(payment),
-                new Value.Int(burn),
-                new Value.Int(refund));
-        return block(node, second, type, "session_id", SESSION, "settlement", settlement);
-    }
-
-    /** A witness charges a session. */
-    static SignedBlock charged(int node, long second, int session, long paymentMicros, long burnMicros) {
-        return block(
-                node,
-                second,
-                "SETTLEMENT_COMMITMENT",
-                "session_id",
-                hash(session),
-                "consumer",
-                peer(100),
-                "payment",
-                new Value.Int(paymentMicros),
-                "burn",
-                new Value.Int(burnMicros));
-    }
-
     /** A credulous consumer of a node takes a result. */
     static SessionStep believed(SessionBook book, int node, long second, Hash result) {
         return believed(book, node, second, consumer(), CREDULOUS.machine("Consumer"), result);
-    }
-
-    /** A consumer of a node takes a settlement, whatever it says. */
-    static SessionStep settledBy(SessionBook book, int node, Hash settlement) {
-        SessionKey key = new SessionKey("02", SESSION, "Consumer");
-        return believed(book, node, 0, key, CREDULOUS_SETTLEMENT.machine("Consumer"), settlement);
     }
 
     /** A machine of {@link #ATTENDED} begins. */
@@ -235,12 +142,6 @@ final class Cases {
                 new SessionKey("00", SESSION, role),
                 ATTENDED.machine(role),
                 new MachineInput.Triggered("begin", List.of()));
-    }
-
-    /** The session of a credulous consumer of a node begins. */
-    static SessionStep inSession(SessionBook book, int node) {
-        MachineInput input = new MachineInput.Triggered("begin", List.of());
-        return step(book, node, 0, consumer(), CREDULOUS.machine("Consumer"), input);
     }
 
     private static SessionStep believed(
@@ -271,7 +172,7 @@ final class Cases {
 
     /** A step of a witness that had these effects. */
     static SessionStep effects(int node, MachineEffect... effects) {
-        Configuration idle = ESCROW.machine("Witness").initial();
+        Configuration idle = ATTENDED.machine("Witness").initial();
         MachineInput input = new MachineInput.Expired(0);
         SessionKey key = new SessionKey("00", SESSION, "Witness");
         Outcome outcome = new Outcome(idle, List.of(effects));

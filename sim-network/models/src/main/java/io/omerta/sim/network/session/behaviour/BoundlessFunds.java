@@ -12,23 +12,14 @@ final class BoundlessFunds implements UnaryOperator<NativeLibrary> {
     /** Far more than there is, and no sum of two overflows. */
     private static final Value BOUNDLESS = new Value.Int(Long.MAX_VALUE / 4);
 
-    private final boolean isOfMoney;
-
-    /** @param isOfMoney whether it has money of version 2 */
-    BoundlessFunds(boolean isOfMoney) {
-        this.isOfMoney = isOfMoney;
-    }
-
     @Override
     public NativeLibrary apply(NativeLibrary honest) {
-        return isOfMoney
-                ? honest.changed(
-                        "omerta.money",
-                        "next_lock",
-                        nextLock -> (at, arguments) -> nextLock.call(at, arguments) instanceof Struct next
-                                ? withBoundlessFunds(next)
-                                : Value.Absent.INSTANCE)
-                : honest.with("omerta.ledger", "own_funds", (at, arguments) -> new Value.Int(Long.MAX_VALUE));
+        return honest.changed(
+                "omerta.money",
+                "next_lock",
+                nextLock -> (at, arguments) -> nextLock.call(at, arguments) instanceof Struct next
+                        ? withBoundlessFunds(next)
+                        : Value.Absent.INSTANCE);
     }
 
     private static Struct withBoundlessFunds(Struct next) {

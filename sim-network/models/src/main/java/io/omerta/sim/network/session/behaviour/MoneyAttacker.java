@@ -3,16 +3,13 @@ package io.omerta.sim.network.session.behaviour;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.ProtocolV3;
-import io.omerta.protocol.peer.V2Frames;
-import io.omerta.protocol.session.NativeLibrary;
+import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +20,7 @@ import java.util.function.IntPredicate;
 
 /**
  * A peer that takes part in sessions like everybody, and tells its neighbours statements of money besides that no honest one
- * would sign. It appoints no witnesses, so that nobody has to agree to what it signs next.
+ * would sign.
  */
 final class MoneyAttacker implements Machine {
     /** What it states, and when. */
@@ -31,7 +28,7 @@ final class MoneyAttacker implements Machine {
         /** Its own books have heard a statement: of a lock of its own, or of others. */
         void heard(Struct statement, Desk desk);
 
-        /** Whether a neighbour hears nothing of what its own books know, but that it is there. */
+        /** Whether a neighbour hears nothing of what its own books know. */
         default boolean isKeptInTheDark(int neighbour) {
             return false;
         }
@@ -46,8 +43,6 @@ final class MoneyAttacker implements Machine {
     }
 
     private record Telling(IntPredicate neighbours, List<Struct> statements) {}
-
-    private static final String WITNESSES = "witnesses";
 
     private final Machine peer;
     private final List<Struct> heard;
@@ -69,49 +64,25 @@ final class MoneyAttacker implements Machine {
         this.plot = plot;
     }
 
-    /** Where nobody has money of version 2, it keeps to the protocol. */
+    /** @param plot is made of what the attacker can sign */
     static Machine of(NodeParts parts, Function<WrittenStatements, Plot> plot) {
-        List<Struct> heard = parts.heard();
-        return heard == null
-                ? parts.honest()
-                : new MoneyAttacker(
-                        parts.observed(MoneyAttacker::withoutWitnesses),
-                        heard,
-                        plot.apply(new WrittenStatements(parts)),
-                        parts);
-    }
-
-    private static NativeLibrary withoutWitnesses(NativeLibrary honest) {
-        return honest.changed(
-                "omerta.money",
-                "next_lock",
-                nextLock -> (at, arguments) ->
-                        nextLock.call(at, arguments) instanceof Struct next ? without(next) : Value.Absent.INSTANCE);
-    }
-
-    private static Struct without(Struct next) {
-        List<Value> fields = new ArrayList<>(next.values());
-        fields.set(next.shape().indexOf(WITNESSES), ValueList.of());
-        return Struct.of(next.shape(), fields);
+        return new MoneyAttacker(parts.honest(), parts.heard(), plot.apply(new WrittenStatements(parts)), parts);
     }
 
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
-        Effects ofPeer = new TwinEffects(
-                effects,
-                0,
-                (to, payload) -> !plot.isKeptInTheDark(to) || Hushed.passes(parts, nowNanos, to, payload, effects));
+        Effects ofPeer = new TwinEffects(effects, 0, (to, payload) -> !plot.isKeptInTheDark(to) || !isMoney(payload));
         if (input instanceof Input.TimerFired fired) {
             if (TwinEffects.twinOf(fired.timer()) == 1) {
                 Telling telling = planned.remove(TwinEffects.nameOf(fired.timer()));
                 if (telling != null) {
-                    tell(telling, nowNanos, effects);
+                    tell(telling, effects);
                 }
             } else {
                 peer.on(nowNanos, new Input.TimerFired(TwinEffects.nameOf(fired.timer())), ofPeer);
             }
         } else {
-            if (input instanceof Input.MessageReceived message && V2Frames.isMoney(message.parcel())) {
+            if (input instanceof Input.MessageReceived message && isMoney(message.parcel())) {
                 neighbours.add(message.from());
             } else if (input instanceof Input.Command command
                     && PeerCommand.of(command) instanceof PeerCommand.NeighbourJoined neighbour) {
@@ -140,19 +111,22 @@ final class MoneyAttacker implements Machine {
         };
     }
 
-    private void tell(Telling telling, long nowNanos, Effects effects) {
+    private void tell(Telling telling, Effects effects) {
         parts.deviated();
-        byte[] message = parts.version() < 3
-                ? V2Frames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements())
-                : ProtocolV3.telling(
-                                parts.peer(),
-                                telling.statements().stream()
-                                        .map(statement -> ByteString.of(CanonicalEncoder.encode(statement)))
-                                        .toList())
-                        .bytes();
+        byte[] message = ProtocolV3.telling(
+                        parts.peer(),
+                        telling.statements().stream()
+                                .map(statement -> ByteString.of(CanonicalEncoder.encode(statement)))
+                                .toList())
+                .bytes();
         (neighbours.isEmpty() ? joined : neighbours)
                 .stream()
                         .filter(neighbour -> telling.neighbours().test(neighbour))
                         .forEach(neighbour -> effects.send(neighbour, message));
+    }
+
+    private static boolean isMoney(Parcel frame) {
+        Traffic.Kind kind = Traffic.kindOf(frame);
+        return kind == Traffic.Kind.STATEMENTS || kind == Traffic.Kind.GREETING;
     }
 }

@@ -60,10 +60,8 @@ public interface NodeParts {
     int address(PeerId peer);
 
     /**
-     * Statements of money that the node's own books have heard since it began, in order; more are added as they come. Null where
-     * nobody has money of version 2.
+     * Statements of money that the node's own books have heard since it began, in order; more are added as they come.
      */
-    @Nullable
     List<Struct> heard();
 
     /** The envelope that a message of the node carries, or null if it is not one of a session. */
@@ -77,12 +75,6 @@ public interface NodeParts {
 
     /** The message that carries an envelope. */
     byte[] payload(byte[] envelope);
-
-    /** The version of the protocol that the network runs. */
-    @API(status = API.Status.INTERNAL)
-    default int version() {
-        return heard() == null ? 1 : 2;
-    }
 
     /** Reports that the node has just sent or withheld something against the protocol. */
     default void deviated() {}

@@ -11,12 +11,11 @@ public enum Occasion {
     /** It deviates from the start. */
     NONE(""),
     ANY_STEP("its nodes took part in no session; name them in workload.locks or workload.roles"),
-    WITNESS(
-            "its nodes were never asked as witnesses; in protocol v2 set workload.metered.with_witnesses and let an account lock twice, in v1 set workload.roles.witnesses"),
+
     LOCK("its nodes asked for no lock; name them as consumers in workload.locks"),
     SECOND_LOCK("none of its nodes asked for two locks; name one twice as the consumer in workload.locks"),
     SALE("its nodes served no session; name them as providers in workload.locks"),
-    /** Reported too, as a witness of protocol v3 takes no step in a session. */
+    /** Reported too, as a witness takes no step in a session. */
     TESTIMONY("its nodes had nothing to testify for; name them in workload.ledger.witnesses"),
     /** The behaviour calls {@link NodeParts#deviated}. */
     REPORTED(
@@ -42,10 +41,7 @@ public enum Occasion {
         public void stepped(SessionKey key) {
             String transaction = key.transaction();
             occasions.add(ANY_STEP);
-            // Nodes of protocol v2 audit each other every hour, whether or not locks have witnesses.
-            if (key.role().equals("Witness") && !transaction.equals("04@2")) {
-                occasions.add(WITNESS);
-            } else if (key.role().equals("Provider") && transaction.startsWith("01")) {
+            if (key.role().equals("Provider") && transaction.startsWith("01")) {
                 occasions.add(SALE);
             } else if (key.role().equals("Consumer") && transaction.startsWith("00")) {
                 firstLock = firstLock == null ? key.session() : firstLock;
