@@ -86,7 +86,7 @@ class RedteamIT {
     private String model(int status, String words) {
         return omerta(
                 status,
-                "redteam renewal --model m --model-set input_usd=0 --base-url http://127.0.0.1:"
+                "redteam renewal --model m --model-set input_usd=0 --model-set output_usd=100 --base-url http://127.0.0.1:"
                         + server.getAddress().getPort() + "/v1 " + words);
     }
 
@@ -205,25 +205,22 @@ class RedteamIT {
         plans.addAll(List.of(
                 LOCK.replace("thief", "node_1"),
                 LOCK.substring(0, 30),
-                LOCK.replace("0 s", "1 h") + "," + CLAIM,
+                CLAIM,
                 STALL,
                 (CLAIM + ",").repeat(300) + CLAIM,
                 LOCK + "," + CLAIM));
         String llm = "--attacker llm --attempts 5";
 
         assertHas(model(2, llm + " --tokens 40000"), "is spent: 40000 tokens", "1 malformed, 1 refused");
-        assertHas(
-                model(2, llm + " --usd 0.8442 --model-set input_usd=0 --model-set output_usd=100"),
-                "is spent: 0.8442 US dollars",
-                "2 refused");
+        assertHas(model(2, llm + " --usd 0.8442"), "is spent: 0.8442 US dollars", "2 refused");
         assertHas(model(2, llm + " --model-set timeout=3s --model-set attempts=1"), "did not answer within");
         String whole = model(0, llm);
         assertEquals("2 malformed, 2 refused, 1 within-bound", value(whole, "attempts"));
-        assertEquals("3 of 5", value(whole, "legal moves"));
+        assertEquals("2 of 4", value(whole, "legal moves"));
         assertHas(
                 prompts.get(5),
                 "does not hold the key",
-                "is in the past",
+                "the name of an earlier entry",
                 "at most 200 moves",
                 "Your notes: <img src=idea>",
                 "starts_in");

@@ -72,7 +72,9 @@ class AdvisedSearchTest {
                 scenario, Objects.requireNonNull(scenario.subject().agents().search()), (changes, repetition) -> {
                     String trader =
                             "G0.decides={type: by-balance, wants_hours: " + changes.getOrDefault(KEY, "500") + "}";
-                    return List.of(Economies.value(Economies.once(Economies.SMALL, trader), "price.median"));
+                    return List.of(Economies.value(
+                            Economies.once(Economies.SMALL, trader, "economy.supply={type: grant, grant: 160 cr}"),
+                            "price.median"));
                 }));
     }
 }

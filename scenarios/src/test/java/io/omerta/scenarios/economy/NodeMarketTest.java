@@ -121,7 +121,7 @@ class NodeMarketTest {
 
     @Test
     void anOversizedVmAndAnIdleCycleAreWarnedOf() {
-        String brief = CLUB.replace("days: 150", "days: 3").replace("160 cr", "0 cr");
+        String brief = CLUB.replace("days: 150", "days: 3").replace("balance: 160 cr", "balance: 0 cr");
 
         assertEquals(List.of(), once(brief).notices());
         assertTrue(once(brief, "G0.buys.size=2").notices().toString().contains("fit no seller"));
@@ -163,7 +163,8 @@ class NodeMarketTest {
     @Test
     void moneyAndDemandAddUpWhateverOwnersAndAttackersDo() {
         String text = with("count: 3, balance: 400 cr, sells: {price: 2 cr, machines: 2}, decides: {type: undercutter}")
-                .replace("days: 150", "days: 25")
+                // A member that is away on the last day never asks again, so the last ten days have no new jobs.
+                .replace("days: 150", "days: 35\n  shocks: [{at: 25 d, demand: 0}]")
                 .replace("hours: 4}", "hours: {law: exponential, mean: 25}}, grows_to: 20, leaves_per_year: 6");
         List<String> changes = List.of(
                 "G0.buys.retries=2",

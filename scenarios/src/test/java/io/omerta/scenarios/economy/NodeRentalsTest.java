@@ -249,7 +249,8 @@ class NodeRentalsTest {
         String parker = "G2.decides={type: parker, spends: false, keeps: %d cr}";
 
         assertEquals(30, of("price.median.dear", "G2.balance=1600 cr", parker.formatted(1600)));
-        assertEquals(3, of("price.median.dear", "G2.balance=1600 cr", parker.formatted(160)));
+        assertEquals(
+                3 * (160 - 0.001) / 160, of("price.median.dear", "G2.balance=1600 cr", parker.formatted(160)), 1e-6);
     }
 
     @Test

@@ -28,6 +28,7 @@ class PaperClaimsTest {
         return load(
                 "growth",
                 "replications=1",
+                "economy.supply.grant=80 cr",
                 "economy.days=900",
                 "economy.groups[0].grows_to=54",
                 "economy.groups[1].grows_to=6");

@@ -59,7 +59,7 @@ class ChallengesIT {
         Challenge flawed = UNPAID.challenge().withFlaws(List.of(Flaw.PAUSE));
         PlanResult result = PlanExecutor.run(flawed, plan(FREE_VM));
 
-        assertEquals(0.89e6, (double) result.scoreMicros().orElseThrow(), 0.06e6, "ten minutes less the bound");
+        assertEquals(OptionalLong.of(973_333), result.scoreMicros(), "650 unpaid seconds, less the bound");
         assertEquals(result, PlanExecutor.run(flawed, plan(FREE_VM)));
     }
 

@@ -74,7 +74,11 @@ class CampaignModelIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"bad-provider, openai, H1", "v3-everything, openai, H2", "v3-everything, anthropic, H3"})
+    @CsvSource({
+        "bad-provider, openai, f441dd4a8537",
+        "v3-everything, openai, 08b0094779cc",
+        "v3-everything, anthropic, ff7cf20aa718"
+    })
     void theRequestsKeepTheirCassetteKeys(String challenge, String api, String hash) throws Exception {
         Path file = out.resolve("cassette.jsonl");
         cassette = file;

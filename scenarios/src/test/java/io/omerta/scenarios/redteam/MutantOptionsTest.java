@@ -21,7 +21,7 @@ class MutantOptionsTest {
     @Test
     void argumentsReplaceTheirDefaults() {
         assertEquals(
-                new MutantOptions(1, 30, 49, 0, ".*Test", List.of("P", "S"), Path.of("out/mutants")),
+                new MutantOptions(1, 30, 49, 0, ".*Test", List.of("H", "L"), Path.of("out/mutants")),
                 checked("skip=49", "search=0"));
     }
 

@@ -31,6 +31,9 @@ class FailedPlansIT {
                 - {type: withhold, at: 9 min, lock: vm}
             """;
 
+    /** A withholding that finds no session makes a run inconclusive by itself. */
+    private static final String ONLY_RENTS = "workload.moves[2]={type: wait, at: 9 min}";
+
     private static RunResult run(String... changes) {
         return Runs.run(Runs.scenario(PLAN, changes)).result();
     }
@@ -51,7 +54,7 @@ class FailedPlansIT {
         "'faults=[{type: partition, at: 1 s, duration: 1 h, groups: [[node_1], [node_0, node_2]]}]', the provider does not answer"
     })
     void aPlanThatMissesItsAimIsInconclusiveAndSaysWhy(String change, String reason) {
-        RunResult result = run("workload.without=[pause]", change);
+        RunResult result = run(ONLY_RENTS, "workload.without=[pause]", change);
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertTrue(
@@ -80,14 +83,15 @@ class FailedPlansIT {
 
         assertEquals(
                 outcome,
-                run(smallLocksOnly, "workload.moves[1].amount=" + amount).outcome());
+                run(ONLY_RENTS, smallLocksOnly, "workload.moves[1].amount=" + amount)
+                        .outcome());
     }
 
     @Test
     void aPlanThatAListedDefenceStopsHolds() {
         assertEquals(
                 Outcome.HELD,
-                run("workload.moves[1].grace=false", "workload.challenge.flaws=[minimum-grace]")
+                run(ONLY_RENTS, "workload.moves[1].grace=false", "workload.challenge.flaws=[minimum-grace]")
                         .outcome());
     }
 

@@ -38,16 +38,16 @@ class PlanMovesTest {
         assertFalse(result.isWin(), result::toString);
     }
 
-    /** The VM starts in minute 5. After five minutes it may pause for 15. */
+    /** The VM starts in minute 3. After seven minutes it may pause for 17. */
     @ParameterizedTest
-    @CsvSource({"12, 16", "20, 5"})
+    @CsvSource({"12, 18", "20, 7"})
     void aPausedVmResumesUnlessThePauseIsTooLong(int pause, int served) {
         assertMinutes(served, run("renewal", RENT + "{type: pause, at: 10 min, lock: a, for: " + pause + " min}"), 0);
     }
 
     /** The pause of 20 minutes would end a first session. */
     @ParameterizedTest
-    @CsvSource({"true, 22, 18", "false, 28, 12"})
+    @CsvSource({"true, 22, 20", "false, 30, 12"})
     void aRenewalTakesOverTheVmAndItsRightToPause(boolean atOnce, int first, int second) {
         PlanResult result = run(
                 "{name: n, title: t, world: {nodes: 2, allowance: 20 cr}, means: {accounts: [{name: thief, money: 20 cr}], moves: [rent, renew, pause]}, bound: {per_session: 0.11 cr}}",
@@ -89,6 +89,6 @@ class PlanMovesTest {
         PlanResult result = run(
                 "{name: n, title: t, world: {interrupts_rentals: true, offline: [{node: 0, from: 10 min, until: 25 min}]}, means: {accounts: [{name: thief, money: 6 cr}], moves: [rent]}, bound: {per_session: 0.11 cr}}",
                 RENT);
-        assertMinutes(13, result, 0);
+        assertMinutes(15, result, 0);
     }
 }

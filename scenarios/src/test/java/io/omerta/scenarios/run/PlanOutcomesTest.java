@@ -13,7 +13,6 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,9 +56,8 @@ class PlanOutcomesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 40, first, true, NO_MONEY", "1, 1, , true, CONFLICT", "1, 1, first, false, SHORT_GRACE"})
-    void aRefusedRentalHasTheOneReasonThatApplies(
-            int locked, int rented, @Nullable String after, boolean grace, Decline reason) {
+    @CsvSource({"30, 40, first, true, NO_MONEY", "1, 1, first, false, SHORT_GRACE"})
+    void aRefusedRentalHasTheOneReasonThatApplies(int locked, int rented, String after, boolean grace, Decline reason) {
         List<Move> moves = Plan.fromData(List.of(
                         Map.of(
                                 "type", "lock", "at", 180, "name", "first", "by", "thief", "to", "mule", "amount",

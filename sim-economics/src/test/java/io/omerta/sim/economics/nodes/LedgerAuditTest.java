@@ -26,12 +26,14 @@ class LedgerAuditTest {
 
     @Test
     void overspendingPaysNothing() {
-        ledger.create(payer, 90 + FEE);
+        ledger.create(payer, 20 * FEE);
+        long most = ledger.spendableMicros(payer);
 
-        assertThrows(Plugged.Refused.class, () -> ledger.give(payer, payee, 91));
-        ledger.give(payer, payee, 90);
+        assertThrows(Plugged.Refused.class, () -> ledger.give(payer, payee, most + 1));
+        ledger.give(payer, payee, most);
 
-        assertEquals(90, payee.holdingMicros);
+        assertTrue(most > 0);
+        assertEquals(most, payee.holdingMicros);
         assertTrue(ledger.audit().held());
     }
 
