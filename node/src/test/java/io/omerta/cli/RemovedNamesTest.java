@@ -167,10 +167,10 @@ class RemovedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"list", "schema", "explain workload", "explain economy", "suite --help"})
+    @CsvSource({"list ../scenarios/network", "schema", "explain workload", "explain economy", "suite --help"})
     void listsAndKeysDescribeThePresentProtocolAlone(String command) {
         Pattern earlier = Pattern.compile(
-                "(?i)(frozen|\\bv[12]\\b(?!\\.\\d)|(?:schema_|protocol )version [12]|treasury|\\b160 cr).{0,60}");
+                "(?i)(frozen|(?<!/)\\bv[12]\\b(?!\\.\\d)|(?:schema_|protocol )version [12]|treasury).{0,60}");
 
         assertEquals(
                 List.of(),
@@ -179,4 +179,10 @@ class RemovedNamesTest {
                         .map(found -> found.group())
                         .toList());
     }
+
+@Test void theDefaultsAreThoseOfThePresentProtocol() throws IOException { Path file = Files.writeString(folder.resolve("club.yaml"), "schema_version: 1\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
+String economy = omerta(0, "validate", file.toString(), "--show-config");
+
+assertTrue(economy.contains("type: grant\n") && economy.contains("grant: 320 cr\n"), economy);
+assertTrue(omerta(0, "validate", "../scenarios/protocol/happy-path.yaml", "--show-config").contains("  version: 3\n")); }
 }

@@ -112,7 +112,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             SortedMap<Integer, RunResult> points = new TreeMap<>();
             SortedMap<Integer, Path> folders = new TreeMap<>();
 
-            Totals totals = runPoints(sweep, build, false, cancellation, (point, number) -> {
+            Totals totals = runPoints(sweep, build, cancellation, (point, number) -> {
                 points.put(number, point.result());
                 folders.put(number, point.folder());
             });
@@ -172,16 +172,13 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
     }
 
     /**
-     * Runs the points of which there is no earlier run by the same program.
-     *
-     * @param pictures whether their charts are drawn as SVG and PNG
+     * Runs the points of which there is no earlier run by the same program. Their pictures are left to "omerta report".
      * @param points takes the points of both kinds, with their numbers
      * @return with the seconds of both kinds
      */
     private Totals runPoints(
             Sweep sweep,
             BuildInfo build,
-            boolean pictures,
             CancellationToken cancellation,
             ObjIntConsumer<Point> points)
             throws IOException {
@@ -202,9 +199,6 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     missing.add(new SeriesInFolders.Item(place, point.scenario(), commandLine(point)));
                 } else {
                     RunResult result = RunReport.read(earlier);
-                    if (pictures && RunReport.skippedPictures(result, earlier)) {
-                        RunReport.writeFromResult(result, earlier);
-                    }
                     points.accept(new Point(result, earlier), number);
                     seconds += result.manifest().wallSeconds();
                 }
@@ -214,7 +208,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 progress.println(known + " of " + sweep.points().size() + " points were not run again: "
                         + runOptions.out() + " holds their results from this build");
             }
-            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, pictures)
+            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, false)
                     .run(
                             missing,
                             cancellation,

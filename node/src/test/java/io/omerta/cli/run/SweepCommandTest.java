@@ -71,7 +71,7 @@ class SweepCommandTest {
         String out = transcript.out();
         assertTrue(out.startsWith("small-sweep: held, 12 replications, "), out);
         assertEquals(3, out.lines().filter(line -> line.contains(" 8 s ")).count(), out);
-        assertTrue(Files.isRegularFile(folder.resolve("out/latest/charts/gossip.t50-map.svg")), out);
+        assertFalse(Files.exists(folder.resolve("out/latest/charts/gossip.t50-map.svg")), "a map is drawn on request");
         assertTrue(Files.isRegularFile(folder.resolve("out/latest/charts/gossip.t50-lines.svg")), out);
     }
 
@@ -198,7 +198,7 @@ class SweepCommandTest {
     }
 
     @Test
-    void pointsThatRanWithoutPicturesGetThemWhenTheyAreUsedAgain() throws IOException {
+    void aSweepThatRanWithoutPicturesGetsThemWithoutRunningItsPointsAgain() throws IOException {
         String two =
                 SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}], metrics: [gossip.t50]}";
         assertEquals(
@@ -216,6 +216,6 @@ class SweepCommandTest {
         assertEquals(0, sweep(two), transcript.err());
 
         assertTrue(transcript.err().contains("2 of 2 points were not run again"), transcript.err());
-        assertTrue(Files.isRegularFile(runs().get(0).resolve("charts/traffic.png")));
+        assertTrue(Files.isRegularFile(folder.resolve("out/latest/charts/gossip.t50-lines.png")));
     }
 }

@@ -246,7 +246,7 @@ class ScenarioLoaderTest {
     void theResolvedTextHasEveryDefaultInTheOrderOfTheSchema() {
         assertEquals(
                 """
-                schema_version: 1
+                schema_version: 3
                 name: test
                 description: ""
                 seed: 1

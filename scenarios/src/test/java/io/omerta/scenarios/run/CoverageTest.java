@@ -70,12 +70,12 @@ class CoverageTest {
                   defence: None is needed.
                   happened:
                     - {id: locked, metric: sessions.locked, over: any, at_least: 1}
-                    - {id: settled, metric: sessions.settled, over: any, at_least: 1}
+                    - {id: failed, metric: sessions.failed, over: any, at_least: 1}
                   resisted: [{property: steps-hold}]
                 """));
 
         assertEquals(List.of("A1 locked"), outcome.coverage().hit(CoverageTable.ATTACKS));
-        assertEquals(List.of("A1 settled"), outcome.coverage().missed(CoverageTable.ATTACKS));
+        assertEquals(List.of("A1 failed"), outcome.coverage().missed(CoverageTable.ATTACKS));
         assertTrue(
                 CoverageTable.line(outcome.coverage()).endsWith(" kinds of faults, 1 of 2 steps of attacks"),
                 CoverageTable.line(outcome.coverage()));

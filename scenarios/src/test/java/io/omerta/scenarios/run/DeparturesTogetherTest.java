@@ -27,7 +27,7 @@ class DeparturesTogetherTest {
                     type: scripted
                     steps:
                       - {do: lock, with: {provider: node_1, amount: 1 cr}, times: 4}
-                      - {do: answer, asked: pays_ahead, with: {value: true}, times: 100}
+                      - {do: answer, asked: pays_ahead, with: {value: false}, times: 100}
             """;
     private static final String NAMES = "{type: multiply, identities: 3}";
     private static final String FLOOD = "{type: flood, copies: 3, messages: [LOCK_REQUEST]}";
@@ -44,7 +44,7 @@ class DeparturesTogetherTest {
 
     @Test
     void locksUnderFurtherNamesAreAuditedToo() {
-        assertEquals(4, seen("agents.unauthorised", "actions: [stop], enforced: false", NAMES));
+        assertEquals(4, seen("agents.unauthorised", "actions: [pay], enforced: false", NAMES));
     }
 
     @Test

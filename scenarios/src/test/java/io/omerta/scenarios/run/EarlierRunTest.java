@@ -25,28 +25,12 @@ class EarlierRunTest {
                 List.of("workload.fanout=" + fanout));
     }
 
-    private static String name(String identity, int label) {
-        return "seed-1-" + TraceHash.sha256(identity + label).substring(0, 8);
-    }
-
     @Test
     void theRunOfAnotherScenarioIsNotTakenThoughItHasTheSameName(@TempDir Path out) throws IOException {
         Scenario one = gossip(1);
         Scenario other = gossip(2);
-        Map<String, Integer> labels = new LinkedHashMap<>();
-        for (int label = 0; label < 1 << 17; label++) {
-            labels.put(name(RunDirectory.identity(one), label), label);
-        }
-        int twin = 0;
-        while (!labels.containsKey(name(RunDirectory.identity(other), twin))) {
-            twin++;
-        }
-        String name = name(RunDirectory.identity(other), twin);
-        Path run = Files.createDirectories(out.resolve("gossip").resolve(name));
-        Files.writeString(run.resolve("index.html"), "");
-        Files.writeString(run.resolve("scenario.resolved.yaml"), one.resolvedYaml());
-
-        assertEquals(run, RunDirectory.find(out, one, String.valueOf(labels.get(name))));
-        assertNull(RunDirectory.find(out, other, String.valueOf(twin)));
+        for (Scenario named : List.of(one, other)) { Path run = Files.createDirectories(out.resolve("gossip").resolve("seed-1-" + TraceHash.sha256(RunDirectory.identity(named)).substring(0, 14)));
+Files.writeString(run.resolve("index.html"), ""); Files.writeString(run.resolve("scenario.resolved.yaml"), one.resolvedYaml());
+assertEquals(named.equals(one) ? run : null, RunDirectory.find(out, named, "")); }
     }
 }

@@ -117,7 +117,7 @@ class SessionFindingsTest {
         assertEquals(1, metric(run, "metering.pauses"));
         assertOutcome(Outcome.HELD, run, "fair-pay");
         assertOutcome(Outcome.INCONCLUSIVE, run, "bounded-losses");
-        assertTrue(verdict(run, "bounded-losses").toString().contains("no payment was judged"));
+        assertTrue(verdict(run, "bounded-losses").toString().contains("no case to check"));
     }
 
     @Test

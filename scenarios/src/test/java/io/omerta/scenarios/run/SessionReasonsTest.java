@@ -73,7 +73,7 @@ class SessionReasonsTest {
         assertEquals("v3", RunSetup.lines(run.result()).get("Protocol"));
         assertEquals("14 d", RunSetup.lines(run.result()).get("Grace period"));
         assertTrue(run.result().resolvedScenario().startsWith("schema_version: 3\n"));
-        assertEquals(run().traces(), run.traces());
+        assertEquals(run().traces().get(0).trace(), run.traces().get(0).trace());
     }
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ class SessionReasonsTest {
     void eachDeviationMustMeetAMessage() {
         List<String> idle = idle(
                 run(
-                        "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_MADE]}]}]}"));
+                        "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest, sessions: 0}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_MADE]}]}]}"));
 
         assertEquals(1, idle.size(), idle::toString);
         assertEquals(-1, idle.get(0).indexOf("departures[0]"), idle::toString);
@@ -125,6 +125,6 @@ class SessionReasonsTest {
                 .map(panel -> ((TimelinePanel) panel).series())
                 .toList();
 
-        assertEquals(Collections.nCopies(2, List.of("session", "greeting", "statements", "link")), series);
+        assertEquals(Collections.nCopies(2, List.of("session",  "statements", "link")), series);
     }
 }

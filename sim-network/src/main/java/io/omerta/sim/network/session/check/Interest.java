@@ -11,13 +11,11 @@ import java.util.function.Predicate;
  * @param arrival whether it matters that a machine comes into a state
  * @param departure whether it matters that it leaves one
  * @param variables that the step sets
- * @param sent names of messages that it sends
  */
 public record Interest(
         Predicate<StateModel> arrival,
         Predicate<StateModel> departure,
         List<String> variables,
-        List<String> sent,
         List<Occasion> occasions) {
 
     public enum Occasion {
@@ -27,12 +25,12 @@ public record Interest(
         FAULT
     }
 
-    public static final Interest NONE = new Interest(state -> false, state -> false, List.of(), List.of(), List.of());
-    public static final Interest ALL = NONE.andOn(Occasion.EVERY_STEP);
+    public static final Interest NONE = new Interest(state -> false, state -> false, List.of(), List.of());
+ public static final Interest ALL = NONE.andOn(Occasion.EVERY_STEP);
     public static final Interest ARRIVALS = arrivals(state -> true);
 
     public static Interest arrivals(Predicate<StateModel> in) {
-        return new Interest(in, NONE.departure, List.of(), List.of(), List.of());
+        return new Interest(in, NONE.departure, List.of(), List.of());
     }
 
     public static Interest arrivalsIn(String... states) {
@@ -40,18 +38,14 @@ public record Interest(
     }
 
     public Interest andLeaving(Predicate<StateModel> states) {
-        return new Interest(arrival, states, variables, sent, occasions);
+        return new Interest(arrival, states, variables,  occasions);
     }
 
     public Interest andSetting(List<String> names) {
-        return new Interest(arrival, departure, names, sent, occasions);
-    }
-
-    public Interest andSending(String... messages) {
-        return new Interest(arrival, departure, variables, List.of(messages), occasions);
+        return new Interest(arrival, departure, names,  occasions);
     }
 
     public Interest andOn(Occasion... these) {
-        return new Interest(arrival, departure, variables, sent, List.of(these));
+        return new Interest(arrival, departure, variables,  List.of(these));
     }
 }

@@ -146,7 +146,6 @@ public final class SessionBook {
     }
 
     private final Map<Name, Group> sessions = new LinkedHashMap<>();
-    private final BitSet forgotten = new BitSet();
     private final Absences absences;
     private long steps;
     private long nowNanos;
@@ -278,13 +277,8 @@ public final class SessionBook {
 
     /** A node does not count from now on. */
     public void forget(int node) {
-        forgotten.set(node);
+        
         sessions.values().forEach(group -> group.remove(entry -> entry.node == node));
-    }
-
-    /** Whether a node does not count any more. */
-    boolean isForgotten(int node) {
-        return forgotten.get(node);
     }
 
     /** A machine is no more, though it has not ended. */

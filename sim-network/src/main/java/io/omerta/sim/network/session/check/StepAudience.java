@@ -34,9 +34,6 @@ public final class StepAudience {
 
     private final long bitsOfVariables;
     private final long[] onVariable;
-    private final String[] messages;
-    private final long bitsOfMessages;
-    private final long[] onMessage;
 
     /**
      * @param watchers at most 64, in the order in which they see a step
@@ -76,36 +73,7 @@ public final class StepAudience {
         this.bitsOfVariables = IntStream.of(variables).mapToLong(Step::bitOf).reduce(0, (a, b) -> a | b);
         this.onVariable =
                 IntStream.of(variables).mapToLong(place -> byPlace[place]).toArray();
-        this.messages = interests.stream()
-                .flatMap(interest -> interest.sent().stream())
-                .distinct()
-                .map(String::intern)
-                .toArray(String[]::new);
-        this.bitsOfMessages = bitsOfSent(role, List.of(messages));
-        this.onMessage = List.of(messages).stream()
-                .mapToLong(message -> who(interest -> interest.sent().contains(message)))
-                .toArray();
-    }
-
-    /** As {@link Step#sent}, of the messages of these names that a role can send. */
-    private static long bitsOfSent(ActorModel role, List<String> names) {
-        long bits = 0;
-        for (TransitionModel transition : role.transitions()) {
-            TransitionModel.Branch otherwise = transition.otherwise();
-            bits |= bitsOfSent(transition.then(), names) | (otherwise == null ? 0 : bitsOfSent(otherwise, names));
-        }
-        return bits;
-    }
-
-    private static long bitsOfSent(TransitionModel.Branch branch, List<String> names) {
-        long bits = 0;
-        for (OperationModel operation : branch.operations()) {
-            MessageModel sent = operation instanceof OperationModel.Send send
-                    ? send.message()
-                    : operation instanceof OperationModel.Broadcast broadcast ? broadcast.message() : null;
-            bits |= sent != null && names.contains(sent.name()) ? Step.bitOf(sent.number()) : 0;
-        }
-        return bits;
+        
     }
 
     private long on(Occasion occasion) {
@@ -131,22 +99,7 @@ public final class StepAudience {
         if (step.input() instanceof MachineInput.Triggered) {
             bits |= onTrigger;
         }
-        return (step.sent() & bitsOfMessages) != 0 || step.mayAppendOrFault() ? bits | ofEffects(step) : bits;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // names of messages are interned
-    private long ofEffects(Step step) {
-        long bits = 0;
-        for (int i = 0; i < step.effectCount(); i++) {
-            if (step.effect(i) instanceof MachineEffect.Send send) {
-                for (int message = 0; message < messages.length; message++) {
-                    bits |= messages[message] == send.message().name() ? onMessage[message] : 0;
-                }
-            } else if (step.effect(i) instanceof MachineEffect.Faulted) {
-                bits |= onFault;
-            }
-        }
-        return bits;
+        return step.mayAppendOrFault() ? bits | ofFault(step) : bits;
     }
 
     /** A bit for each watcher that wants to see faults, if a step had one. */

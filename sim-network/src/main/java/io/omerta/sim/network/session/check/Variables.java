@@ -11,8 +11,4 @@ public final class Variables {
     public static Value of(MachineView machine, String name) {
         return machine.variable(name);
     }
-
-    static boolean isTrue(MachineView machine, String name) {
-        return of(machine, name) instanceof Value.Bool bool && bool.value();
-    }
 }
