@@ -58,7 +58,7 @@ class EndOfRunVerdictsIT {
                 "duration=7 h",
                 "replications=6",
                 "expect=[]",
-                "faults=[{type: partition, at: 1 min, groups: [[node_0], others]}]",
+                "faults=[{type: crash, at: 1 min, nodes: all}]",
                 "swarm={omit: [faults]}",
                 "workload.metered.required_properties=[books-converge]");
         assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "");

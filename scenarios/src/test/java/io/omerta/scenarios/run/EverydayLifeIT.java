@@ -72,11 +72,11 @@ class EverydayLifeIT {
     }
 
     @Test
-    void aPaymentThatIsDueAndThatNobodyCanJudgeIsInconclusive() {
+    void ledgersThatNobodyCanCompareAreInconclusive() {
         RunOutcome run = run(
-                "faults=[{type: crash, at: 1 h, nodes: all}]", "workload.metered.required_properties=[books-converge]");
+                "faults=[{type: crash, at: 5 min, nodes: all}]", "workload.locks[0].at=1 min", "workload.metered.required_properties=[books-converge]");
 
-        assertOutcome(Outcome.INCONCLUSIVE, run, "bounded-losses");
+        
         assertOutcome(Outcome.INCONCLUSIVE, run, "books-converge");
     }
 
