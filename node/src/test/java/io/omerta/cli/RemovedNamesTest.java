@@ -180,9 +180,15 @@ class RemovedNamesTest {
                         .toList());
     }
 
-@Test void theDefaultsAreThoseOfThePresentProtocol() throws IOException { Path file = Files.writeString(folder.resolve("club.yaml"), "schema_version: 1\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
-String economy = omerta(0, "validate", file.toString(), "--show-config");
+    @Test
+    void theDefaultsAreThoseOfThePresentProtocol() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("club.yaml"),
+                "schema_version: 1\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
+        String economy = omerta(0, "validate", file.toString(), "--show-config");
 
-assertTrue(economy.contains("type: grant\n") && economy.contains("grant: 320 cr\n"), economy);
-assertTrue(omerta(0, "validate", "../scenarios/protocol/happy-path.yaml", "--show-config").contains("  version: 3\n")); }
+        assertTrue(economy.contains("type: grant\n") && economy.contains("grant: 320 cr\n"), economy);
+        assertTrue(omerta(0, "validate", "../scenarios/protocol/happy-path.yaml", "--show-config")
+                .contains("  version: 3\n"));
+    }
 }

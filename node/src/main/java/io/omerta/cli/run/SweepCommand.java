@@ -176,11 +176,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
      * @param points takes the points of both kinds, with their numbers
      * @return with the seconds of both kinds
      */
-    private Totals runPoints(
-            Sweep sweep,
-            BuildInfo build,
-            CancellationToken cancellation,
-            ObjIntConsumer<Point> points)
+    private Totals runPoints(Sweep sweep, BuildInfo build, CancellationToken cancellation, ObjIntConsumer<Point> points)
             throws IOException {
         String program = ProgramIdentity.of(build);
         List<Integer> numbers = new ArrayList<>();

@@ -234,7 +234,7 @@ class HuntTest {
     void whatTheShippedRulesViolateAsWellIsNotOwedToAChange() {
         Hunt.Result result = hunt(
                 scenario(
-                        UNPAID,
+                        "workload.changes=[{transaction: 00@2, replace: RIVAL_WAIT = 120, with: RIVAL_WAIT = 121}]",
                         CUT_OFF,
                         "workload.roles.consumers=[node_0]",
                         "expect=[{id: none-fails, metric: sessions.failed, over: every, at_most: 0}]"),

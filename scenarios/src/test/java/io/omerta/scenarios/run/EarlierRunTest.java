@@ -1,7 +1,6 @@
 package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
@@ -10,9 +9,7 @@ import io.omerta.scenarios.run.folder.TraceHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +26,13 @@ class EarlierRunTest {
     void theRunOfAnotherScenarioIsNotTakenThoughItHasTheSameName(@TempDir Path out) throws IOException {
         Scenario one = gossip(1);
         Scenario other = gossip(2);
-        for (Scenario named : List.of(one, other)) { Path run = Files.createDirectories(out.resolve("gossip").resolve("seed-1-" + TraceHash.sha256(RunDirectory.identity(named)).substring(0, 14)));
-Files.writeString(run.resolve("index.html"), ""); Files.writeString(run.resolve("scenario.resolved.yaml"), one.resolvedYaml());
-assertEquals(named.equals(one) ? run : null, RunDirectory.find(out, named, "")); }
+        for (Scenario named : List.of(one, other)) {
+            Path run = Files.createDirectories(out.resolve("gossip")
+                    .resolve("seed-1-"
+                            + TraceHash.sha256(RunDirectory.identity(named)).substring(0, 14)));
+            Files.writeString(run.resolve("index.html"), "");
+            Files.writeString(run.resolve("scenario.resolved.yaml"), one.resolvedYaml());
+            assertEquals(named.equals(one) ? run : null, RunDirectory.find(out, named, ""));
+        }
     }
 }

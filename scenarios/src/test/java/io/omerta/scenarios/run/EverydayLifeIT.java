@@ -74,9 +74,10 @@ class EverydayLifeIT {
     @Test
     void ledgersThatNobodyCanCompareAreInconclusive() {
         RunOutcome run = run(
-                "faults=[{type: crash, at: 5 min, nodes: all}]", "workload.locks[0].at=1 min", "workload.metered.required_properties=[books-converge]");
+                "faults=[{type: crash, at: 5 min, nodes: all}]",
+                "workload.locks[0].at=1 min",
+                "workload.metered.required_properties=[books-converge]");
 
-        
         assertOutcome(Outcome.INCONCLUSIVE, run, "books-converge");
     }
 

@@ -125,6 +125,6 @@ class SessionReasonsTest {
                 .map(panel -> ((TimelinePanel) panel).series())
                 .toList();
 
-        assertEquals(Collections.nCopies(2, List.of("session",  "statements", "link")), series);
+        assertEquals(Collections.nCopies(2, List.of("session", "statements", "link")), series);
     }
 }

@@ -77,7 +77,8 @@ class StudiesWithGapsTest {
         Scenario scenario = Runs.scenario(
                 RUMOUR,
                 "duration=1 h",
-                "sweep={axes: [{key: workload, values: [{type: gossip, messages: 1}, {type: mempool}]}]}");
+                "sweep={axes: [{key: workload, values: [{type: gossip, messages: 1}, {type: mempool}]}],"
+                        + " metrics: [gossip.coverage, mempool.mined]}");
         Sweep sweep = Objects.requireNonNull(scenario.sweep());
         SortedMap<Integer, RunResult> points = Runs.points(sweep);
 

@@ -88,6 +88,7 @@ final class WhoIsJudgedTest {
                         "taken-once",
                         "duration=3 h",
                         "workload.faulty=[{nodes: [node_0], behaviour: forking-consumer}]",
-                        "workload.locks+={at: 2 min, consumer: node_2, provider: node_3, amount: 1 cr}", "workload.wire={ways: [replay]}"));
+                        "workload.locks+={at: 2 min, consumer: node_2, provider: node_3, amount: 1 cr}",
+                        "workload.wire={ways: [replay]}"));
     }
 }

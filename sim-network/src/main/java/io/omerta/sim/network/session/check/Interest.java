@@ -26,7 +26,7 @@ public record Interest(
     }
 
     public static final Interest NONE = new Interest(state -> false, state -> false, List.of(), List.of());
- public static final Interest ALL = NONE.andOn(Occasion.EVERY_STEP);
+    public static final Interest ALL = NONE.andOn(Occasion.EVERY_STEP);
     public static final Interest ARRIVALS = arrivals(state -> true);
 
     public static Interest arrivals(Predicate<StateModel> in) {
@@ -38,14 +38,14 @@ public record Interest(
     }
 
     public Interest andLeaving(Predicate<StateModel> states) {
-        return new Interest(arrival, states, variables,  occasions);
+        return new Interest(arrival, states, variables, occasions);
     }
 
     public Interest andSetting(List<String> names) {
-        return new Interest(arrival, departure, names,  occasions);
+        return new Interest(arrival, departure, names, occasions);
     }
 
     public Interest andOn(Occasion... these) {
-        return new Interest(arrival, departure, variables,  List.of(these));
+        return new Interest(arrival, departure, variables, List.of(these));
     }
 }

@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -277,7 +276,7 @@ public final class SessionBook {
 
     /** A node does not count from now on. */
     public void forget(int node) {
-        
+
         sessions.values().forEach(group -> group.remove(entry -> entry.node == node));
     }
 

@@ -1,11 +1,7 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.chain.Block;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An honest node signed a block of its chain.

@@ -1,9 +1,6 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.language.model.MessageModel;
-import io.omerta.protocol.language.model.OperationModel;
-import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
@@ -73,7 +70,6 @@ public final class StepAudience {
         this.bitsOfVariables = IntStream.of(variables).mapToLong(Step::bitOf).reduce(0, (a, b) -> a | b);
         this.onVariable =
                 IntStream.of(variables).mapToLong(place -> byPlace[place]).toArray();
-        
     }
 
     private long on(Occasion occasion) {
