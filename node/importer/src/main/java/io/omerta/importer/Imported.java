@@ -2,8 +2,10 @@ package io.omerta.importer;
 
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a node brings from protocol v1 or v2, whatever the base will be.
@@ -11,6 +13,7 @@ import java.util.List;
  * @param journal replaces the old one. It has the member list and the chain, but no ledger and no open session.
  * @param trust empty if the node never ran protocol v2
  * @param payments the newest first
+ * @param rentalMicros by session, what the node has signed for in its latest rentals
  * @param unsettledV1Micros what the node has earned less what it has spent in protocol v1, as far as no balance includes that
  * @param onlineSeconds when the ledger was last online; the time of the last block if it never was
  * @param writtenMillis the latest time that the journal names
@@ -23,6 +26,7 @@ public record Imported(
         List<Trust> trust,
         Balance balance,
         List<Payment> payments,
+        Map<Hash, Long> rentalMicros,
         long unsettledV1Micros,
         long onlineSeconds,
         long writtenMillis,

@@ -43,6 +43,7 @@ public final class Importer {
                 ledger.trust(members),
                 OldWallet.balance(ledger, statements, reserve.micros()),
                 payments.all(),
+                sessions.rentalMicros(),
                 payments.v1Micros() - terms.carriedMicros().getOrDefault(self.peerId(), 0L),
                 ledger.lastOnlineSeconds().orElse(Math.max(0, chain.head().timeMillis() / 1_000)),
                 Math.max(chain.head().timeMillis(), 1_000 * ledger.books().nowSeconds()),

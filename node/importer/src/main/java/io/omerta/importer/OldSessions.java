@@ -16,6 +16,7 @@ import io.omerta.protocol.session.SessionsLeftBehind;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -29,6 +30,7 @@ final class OldSessions {
 
     private final List<byte[]> withoutInputs;
     private final Chain chain;
+    private final Map<Hash, Long> rentalMicros;
 
     OldSessions(NodeIdentity self, Chain first, OldTerms terms, JournalParts.Part entries) {
         SessionHost.Setup setup = new SessionHost.Setup(
@@ -46,6 +48,7 @@ final class OldSessions {
         host.on(0, new Input.Start(left), new NoEffects());
         this.withoutInputs = left;
         this.chain = host.chain();
+        this.rentalMicros = RentalCosts.of(setup, entries.read(inputs -> inputs));
     }
 
     /** Entries from which a host without the old transactions restores the same chain. */
@@ -55,6 +58,10 @@ final class OldSessions {
 
     Chain chain() {
         return chain;
+    }
+
+    Map<Hash, Long> rentalMicros() {
+        return rentalMicros;
     }
 
     /** Gives a reader all blocks, those of the archive too, and blames the block for a failure. */

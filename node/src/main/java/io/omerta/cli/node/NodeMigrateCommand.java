@@ -19,12 +19,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Moves a network from protocol v2 to v3, and settles the differences that remain. */
+/** Shows how far the move from an earlier protocol is, and settles the differences that remain. */
 @Command(
         name = "migrate",
         description = {
-            "Move a network from protocol v2 to v3. Run it on the steward; other members only upgrade.",
-            "It shows the balances with which v3 begins, and asks. There is no way back."
+            "Show how far this node's move from protocol v1 or v2 is.",
+            "On a steward that has not taken the base by itself, as after a restore, it shows the balances of the base, and asks."
         },
         footer = {
             "",
@@ -36,10 +36,10 @@ import picocli.CommandLine.Option;
 final class NodeMigrateCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Take the base without asking.")
     private boolean isConfirmed;
 
-    @Option(names = "--dry-run", description = "Only show the balances.")
+    @Option(names = "--dry-run", description = "Only show the state and the balances.")
     private boolean isDryRun;
 
     @Option(
@@ -52,7 +52,7 @@ final class NodeMigrateCommand implements Callable<Integer> {
     @Mixin
     private NodeFolderOptions node;
 
-    @Option(names = "--json", description = "Print JSON for programs to read. Needs one of the options above.")
+    @Option(names = "--json", description = "Print JSON for programs to read.  It takes the base only with --yes.")
     private boolean json;
 
     NodeMigrateCommand(Terminal terminal) {
@@ -64,17 +64,14 @@ final class NodeMigrateCommand implements Callable<Integer> {
         if (isDryRun && (isConfirmed || settlement != null)) {
             throw new InvalidInputException("--dry-run changes nothing, so it goes with neither --yes nor --settle");
         }
-        if (json && !isDryRun && !isConfirmed && settlement == null) {
-            throw new InvalidInputException(
-                    "--json cannot ask; add --dry-run to see the base, or --yes to move the network");
-        }
         JsonNode answer = NodeAskCommand.answer(node.folder(), new LedgerRequests.Migrate(settlement, null));
-        if (isDryRun || settlement != null) {
+        if (isDryRun || !answer.has("accounts") || (json && !isConfirmed)) {
             NodeAskCommand.print(answer, json, terminal);
             return CliExit.HELD.code();
         }
         if (!json) {
-            NodeAskCommand.print(((ObjectNode) answer).deepCopy().without("migrated"), false, terminal);
+            NodeAskCommand.print(
+                    ((ObjectNode) answer).deepCopy().without(List.of("migrated", "waits_for")), false, terminal);
         }
         if (!isConfirmed) {
             ask();
@@ -87,15 +84,14 @@ final class NodeMigrateCommand implements Callable<Integer> {
     }
 
     private void ask() throws IOException {
-        terminal.err().stream()
-                .print("Move the network to protocol v3 with these balances? There is no way back. [y/N] ");
+        terminal.err().stream().print("Take this base? It must be the only one of the network. [y/N] ");
         terminal.err().stream().flush();
         String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
         if (line == null) {
             terminal.err().println("");
         }
         if (line == null || !List.of("y", "yes").contains(line.strip().toLowerCase(Locale.ROOT))) {
-            throw new InvalidInputException("nothing was changed; answer yes, or add --yes, to move the network");
+            throw new InvalidInputException("nothing was changed; answer yes, or add --yes, to take the base");
         }
     }
 }

@@ -68,4 +68,8 @@ public final class DealTally {
         }
         return tally;
     }
+
+    public boolean isEmpty() {
+        return lines.isEmpty() && pastIncome.equals(Trade.NONE) && pastSpending.equals(Trade.NONE);
+    }
 }

@@ -142,6 +142,9 @@ final class Admissions {
 
     /** Why the ledger keeps this node, as the steward, from signing a list for that steward now. */
     Optional<String> obstacle(PeerId nextSteward) {
+        if (node.baseWatch().isPresent()) {
+            return node.baseWatch().map(BaseWatch::warning);
+        }
         return ledger.read(own -> {
             Office office = own.node().office();
             return office.listRefusal(nextSteward).map(why -> office.isRestoring() ? why + restoreStep(office) : why);
@@ -177,6 +180,9 @@ final class Admissions {
 
     /** Why the ledger keeps this node from appointing itself. */
     Optional<String> appointmentObstacle() {
+        if (node.baseWatch().isPresent()) {
+            return Optional.empty();
+        }
         boolean isRestored = ledger.read(own -> own.node().office().isRestoring());
         return obstacle(node.peerId()).map(why -> isRestored ? why : why + ". If none has, add --abandon-lost-heads");
     }
@@ -194,7 +200,7 @@ final class Admissions {
 
     /** For {@code status}. */
     Optional<String> warning() {
-        return missingList().or(this::foreignStatements);
+        return node.baseWatch().isPresent() ? Optional.empty() : missingList().or(this::foreignStatements);
     }
 
     /** A newcomer has no list either, but then no ledger that follows an earlier one. */

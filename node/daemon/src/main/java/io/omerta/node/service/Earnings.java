@@ -10,15 +10,18 @@ import io.omerta.node.earnings.Trade;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.wallet.AccountJson;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.PastMoney;
 import io.omerta.protocol.peer.v3.AccountSummary;
 import io.omerta.protocol.peer.v3.Turnover;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.ledger.Base;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.Hash;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** What a node has earned by lending and spent on rentals, apart from grants and gifts, with its hours and latest rentals. */
@@ -77,9 +80,14 @@ public final class Earnings {
             Base.OpenLock open = ledger.node().history().terms().openLock(lock);
             return open != null ? open.paidMicros() : ledger.node().archive().holds(lock) ? 0 : Long.MAX_VALUE;
         };
+        // The tally of release 0.5 also knows what the oldest payments were for.
+        Optional<PastMoney> past = node.past().filter(any -> before.isEmpty());
+        History history = ledger.node().history();
         return new Sums(
-                trade(account.income(), account.grantMicros()).plus(before.income(paidBefore)),
-                trade(account.spending(), 0).plus(before.spending(paidBefore)));
+                trade(account.income(), account.grantMicros())
+                        .plus(past.map(own -> own.sum(history, true)).orElseGet(() -> before.income(paidBefore))),
+                trade(account.spending(), 0)
+                        .plus(past.map(own -> own.sum(history, false)).orElseGet(() -> before.spending(paidBefore))));
     }
 
     private static Trade trade(Turnover turnover, long grantMicros) {

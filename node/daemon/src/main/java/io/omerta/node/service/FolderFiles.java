@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.wallet.PastMoney;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The files besides journal and history without which a node does not start. {@code start} and {@code doctor} both read them here, so a
  * new file of that kind belongs here too. Reading changes nothing.
  */
-record FolderFiles(Identity identity, LivePeer.Self self) {
+record FolderFiles(Identity identity, LivePeer.Self self, Optional<PastMoney> past) {
     /** Reads one part of a folder. It is empty if the part is refused and the others are to be read all the same. */
     interface Parts {
         <T> Optional<T> read(String what, Supplier<T> reading);
@@ -40,9 +41,13 @@ record FolderFiles(Identity identity, LivePeer.Self self) {
         parts.read("steward", new StewardFile(folder)::read);
         parts.read("grant", new GrantFile(folder)::micros);
         parts.read("names", folder::names);
+        MigrationFiles imported = new MigrationFiles(folder);
+        Optional<PastMoney> past = imported.isImported()
+                ? parts.read("imported payments", imported::past).flatMap(read -> read)
+                : Optional.empty();
         boolean hasBootstrap = parts.read("bootstrap", folder::introduced).isPresent();
         return identity.filter(any -> hasTerms && hasBootstrap)
-                .flatMap(own ->
-                        parts.read("chain, anchors", () -> new FolderFiles(own, PeerSetup.self(folder, own, config))));
+                .flatMap(own -> parts.read(
+                        "chain, anchors", () -> new FolderFiles(own, PeerSetup.self(folder, own, config), past)));
     }
 }

@@ -1,9 +1,10 @@
 package io.omerta.node.service;
 
+import io.omerta.importer.Carried;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.wallet.PastMoney;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.v3.statement.BaseDocument;
@@ -16,26 +17,52 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** The files that a move from protocol v2 to v3 adds to a node's folder. Every method throws a {@link NodeRefusedException} for a file that fails. */
+/** The files that an import adds to a node's folder. Every method throws a {@link NodeRefusedException} for a file that fails. */
 record MigrationFiles(NodeFolder folder) {
     static final String BASE = "base";
+    static final String AUDITS = "audits";
+
+    /** The chain of a reserve's holder, and the mark that it was read to its end. */
+    static final Pattern AUDIT = Pattern.compile(AUDITS + "/[0-9a-f]{64}(\\.read)?");
+
     static final String CARRIED = "carried";
+    static final String IMPORTED = "imported";
+    static final String FORMER_JOURNAL = "journal.v2";
 
     /** Is followed by a checksum, and by the row that a store would keep. */
-    private static final byte CARRIED_VERSION = 1;
+    private static final byte VERSION = 1;
 
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
-    private static final Codec<Carried> CODEC = Codec.of(Carried.class);
+    private static final Codec<Carried> CARRIED_CODEC = Codec.of(Carried.class);
+    private static final Codec<PastMoney> PAST_CODEC = Codec.of(PastMoney.class);
 
-    /** The journal of protocol v2 as the switch has found it. Nothing reads it afterwards. */
+    /** The journal as the import has found it. */
     Path formerJournal() {
-        return folder.root().resolve("journal.v2");
+        return file(FORMER_JOURNAL);
     }
 
-    /** The file that is written last says so. */
+    /** The folder's {@link #AUDIT} files, by their paths within it. */
+    List<String> audits() {
+        return Stream.of(Objects.requireNonNullElse(file(AUDITS).toFile().list(), new String[0]))
+                .map(name -> AUDITS + "/" + name)
+                .filter(AUDIT.asMatchPredicate())
+                .sorted()
+                .toList();
+    }
+
+    /** The file that an import writes last says so. */
+    boolean isImported() {
+        return Files.exists(file(IMPORTED));
+    }
+
+    /** The same for the switch to the base. */
     boolean hasSwitched() {
         return Files.exists(file(CARRIED));
     }
@@ -62,31 +89,49 @@ record MigrationFiles(NodeFolder folder) {
     }
 
     Carried carried() {
-        byte[] bytes = read(CARRIED).orElse(new byte[0]);
-        if (bytes.length > 0 && bytes[0] > CARRIED_VERSION) {
-            throw new NodeRefusedException(file(CARRIED) + ": was written by a later version; upgrade omerta");
+        return CARRIED_CODEC.decode(row(CARRIED, "put a backup into an empty folder with \"omerta node restore\""));
+    }
+
+    /** Empty before an import, and where release 0.5 has switched and the old journal is gone. */
+    Optional<PastMoney> past() {
+        return isImported()
+                ? Optional.of(PAST_CODEC.decode(
+                        row(IMPORTED, "delete it, and the next start reads " + FORMER_JOURNAL + " again")))
+                : Optional.empty();
+    }
+
+    private byte[] row(String name, String ifDamaged) {
+        byte[] bytes = read(name).orElse(new byte[0]);
+        if (bytes.length > 0 && bytes[0] > VERSION) {
+            throw new NodeRefusedException(file(name) + ": was written by a later version; upgrade omerta");
         }
         byte[] row = Arrays.copyOfRange(bytes, Math.min(HEADER_BYTES, bytes.length), bytes.length);
         if (row.length == 0 || ByteBuffer.wrap(bytes).getInt(1) != checksum(row)) {
-            throw new NodeRefusedException(
-                    file(CARRIED) + ": is damaged; put a backup into an empty folder with \"omerta node restore\"");
+            throw new NodeRefusedException(file(name) + ": is damaged; " + ifDamaged);
         }
-        return CODEC.decode(row);
+        return row;
     }
 
     void write(Carried carried) {
-        byte[] row = CODEC.encode(carried);
+        writeRow(CARRIED, CARRIED_CODEC.encode(carried));
+    }
+
+    void write(PastMoney past) {
+        writeRow(IMPORTED, PAST_CODEC.encode(past));
+    }
+
+    private void writeRow(String name, byte[] row) {
         write(
-                CARRIED,
+                name,
                 ByteBuffer.allocate(HEADER_BYTES + row.length)
-                        .put(CARRIED_VERSION)
+                        .put(VERSION)
                         .putInt(checksum(row))
                         .put(row)
                         .array());
     }
 
     /**
-     * The terms of a folder that is being restored with an invite. A node that has switched never returns to protocol v2, and what it has
+     * The terms of a folder that is being restored with an invite. A node that has switched keeps its base, and what it has
      * carried or stored for one base is void with another.
      */
     NetworkTerms reconcile(NetworkTerms invited) {
@@ -99,16 +144,18 @@ record MigrationFiles(NodeFolder folder) {
             throw new NodeRefusedException(
                     "the invite has another base than the backup, so the network was moved to protocol v3 twice; to change sides, name a folder with the keys instead of the backup");
         }
-        forgetEarlierSwitch();
+        if (hasSwitched()) {
+            setAside(IMPORTED, CARRIED);
+        }
         return invited;
     }
 
-    /** Sets aside what an earlier switch has left, as in a folder over which an older backup was copied. */
-    void forgetEarlierSwitch() {
-        for (Path stale : new Path[] {file(CARRIED), formerJournal()}) {
+    /** Keeps files that no longer belong to the others under another name. */
+    void setAside(String... names) {
+        for (String name : names) {
             try {
-                if (Files.exists(stale)) {
-                    DurableFile.rename(stale, stale.resolveSibling(stale.getFileName() + ".earlier"));
+                if (Files.exists(file(name))) {
+                    DurableFile.rename(file(name), file(name + ".earlier"));
                 }
             } catch (IOException e) {
                 throw NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e));

@@ -1,7 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.importer.Carried;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.migration.Carried;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.StatusLine;
 import io.omerta.protocol.peer.Peer;
@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What {@code status} says on a node that has switched from protocol v2: its base, what became of its old balance, and all additions. */
+/** What {@code status} says on a node of an imported network: its base, what became of its old balance, and all additions. */
 final class MigrationStatus {
     /** Less than this is a few fees of witnesses and meters, which v3 does not pay. */
     private static final long NOTABLE_MICROS = 10_000;
@@ -67,21 +67,31 @@ final class MigrationStatus {
                 && !old.wasRestored()
                 && node.peer().nowMillis() < 1_000 * sinceSeconds + WARNING.toMillis()) {
             lines.add(StatusLine.warning("this node has " + Amount.text(lacking)
-                    + " credits less than it had under protocol v2. If that stays once its payers have switched, the steward can add them with \"omerta node migrate --settle "
+                    + " credits less than it had before the base. If that stays once its payers have switched, the steward can add them with \"omerta node migrate --settle "
                     + ShortPeerId.of(node.peerId()).hex() + "="
                     + Amount.text(lacking + migration.addedMicros(node.peerId())) + "\""));
         }
     }
 
-    private static String cause(Carried.OldBalance old, long lackingMicros) {
+    private String cause(Carried.OldBalance old, long lackingMicros) {
         if (old.wasRestored()) {
             return "this node was restored, and its old ledger may lack payments that the base has";
+        } else if (isReserveKept()) {
+            return "the steward did not know this node's reserve, which is its own money now";
+        } else if (node.past().filter(past -> past.unsettledV1Micros() != 0).isPresent()) {
+            return "the base lacks what this node has earned and spent in protocol v1";
         } else if (Math.abs(lackingMicros) < NOTABLE_MICROS) {
             return "v3 pays no fees to the witnesses and meters of locks after the base";
         }
         return lackingMicros < 0
                 ? "the old ledger lacked income, or has paid a lock that v3 does not"
                 : "the steward's ledger lacked income, or that follows a lock which its payer has not published yet";
+    }
+
+    private boolean isReserveKept() {
+        return node.past().filter(past -> past.balance().reserveMicros() > 0).isPresent()
+                && migration.base().accounts().stream()
+                        .noneMatch(row -> row.account().equals(node.peerId()) && row.reserveMicros() > 0);
     }
 
     private void describeAdditions() {

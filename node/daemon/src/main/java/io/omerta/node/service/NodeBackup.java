@@ -16,6 +16,7 @@ import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.JournalException;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
@@ -55,8 +56,9 @@ public final class NodeBackup {
             TERMS,
             "bootstrap",
             "peers",
-            "base",
-            "carried",
+            MigrationFiles.BASE,
+            MigrationFiles.CARRIED,
+            MigrationFiles.IMPORTED,
             "chain");
 
     private static final String JOURNAL = "journal";
@@ -102,7 +104,18 @@ public final class NodeBackup {
             notePause(folder.root(), content);
             Identity identity = folder.identity(passphrase, new SecureRandom());
             LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
-            byte[] journal = journal(folder, self, warnings);
+            FolderImport steps = new FolderImport(folder, () -> identity);
+            boolean awaitsImport = self.terms().awaitsBase() && steps.isDue();
+            if (awaitsImport) {
+                content.keySet().removeAll(List.of(MigrationFiles.CARRIED, MigrationFiles.IMPORTED));
+            } else if (self.terms().awaitsBase()) {
+                // What the node carries to the base will come from it.
+                content.put(MigrationFiles.FORMER_JOURNAL, asFile(steps.formerEntries()));
+            }
+            for (String name : self.terms().awaitsBase() ? new MigrationFiles(folder).audits() : List.<String>of()) {
+                content.put(name, Files.readAllBytes(folder.root().resolve(name)));
+            }
+            byte[] journal = asFile(awaitsImport ? steps.formerEntries() : journal(folder, self, warnings));
             // After the journal, so that it has all that the journal's member list names.
             if (!self.terms().awaitsBase()) {
                 new NodeHistory(folder, self)
@@ -125,19 +138,23 @@ public final class NodeBackup {
     }
 
     /** The blocks and the member list of the node, without what its sessions have said. */
-    private static byte[] journal(NodeFolder folder, LivePeer.Self self, Consumer<String> warnings) throws IOException {
-        List<byte[]> entries =
-                Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
+    private static List<byte[]> journal(NodeFolder folder, LivePeer.Self self, Consumer<String> warnings) {
+        List<byte[]> entries = self.restored(
+                Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of());
+        Chain chain = self.past(entries).chain();
+        chain.history().forEach(block -> {});
+        ChainArchive.warning(chain)
+                .map(loss -> "keep your older backups, because this one lacks blocks. " + loss)
+                .ifPresent(warnings);
+        return entries;
+    }
+
+    private static byte[] asFile(List<byte[]> entries) throws IOException {
         // A folder, because the journal's drafts beside it are not private files.
         Path scratch = Files.createTempDirectory("omerta-journal-");
         Path copy = scratch.resolve("journal");
         try (FileJournal journal = FileJournal.open(copy)) {
-            journal.replace(self.restored(entries));
-            Chain chain = self.past(journal.readAll()).chain();
-            chain.history().forEach(block -> {});
-            ChainArchive.warning(chain)
-                    .map(loss -> "keep your older backups, because this one lacks blocks. " + loss)
-                    .ifPresent(warnings);
+            journal.replace(entries);
             return Files.readAllBytes(copy);
         } finally {
             Files.deleteIfExists(copy);
@@ -152,7 +169,7 @@ public final class NodeBackup {
      * @param ask further members to ask
      * @param invite to the node's network, whose terms are taken and whose members are asked; or null
      * @throws NodeRefusedException if the folder is not free, or the copy cannot be used; nothing is left then. What a restore
-     *     that was cut off has left counts as free.
+     *     that was cut off has left counts as free. A folder whose import fails stays, and its start tries again.
      */
     public static void restore(
             Path from,
@@ -178,6 +195,9 @@ public final class NodeBackup {
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
             PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase));
+            new FolderImport(to, passphrase).run(warning -> {});
+        } catch (JournalException e) {
+            throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, e.isPassing());
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         }
@@ -241,6 +261,9 @@ public final class NodeBackup {
     private static void clear(NodeFolder restoring) {
         try {
             ChainArchive.remove(restoring.root());
+            for (String audit : new MigrationFiles(restoring).audits()) {
+                Files.delete(restoring.root().resolve(audit));
+            }
             new StoreFolders(restoring.root()).removeAll();
             new OfferPause(restoring.root()).set(false);
             Files.deleteIfExists(restoring.root().resolve("machines"));
@@ -258,6 +281,9 @@ public final class NodeBackup {
                 content.put(name, Files.readAllBytes(file));
             }
         }
+        if (!content.containsKey(MigrationFiles.CARRIED)) {
+            content.remove(MigrationFiles.IMPORTED); // it goes with the old journal
+        }
         notePause(folder, content);
         return content;
     }
@@ -269,7 +295,10 @@ public final class NodeBackup {
             StoreDump.restore(history, to.root());
         }
         for (Map.Entry<String, byte[]> file : content.entrySet()) {
-            if (!FILES.contains(file.getKey()) && !file.getKey().equals(JOURNAL)) {
+            if (MigrationFiles.AUDIT.matcher(file.getKey()).matches()) {
+                Files.createDirectories(to.root().resolve(MigrationFiles.AUDITS));
+            } else if (!FILES.contains(file.getKey())
+                    && !List.of(JOURNAL, MigrationFiles.FORMER_JOURNAL).contains(file.getKey())) {
                 continue; // of a later version, or no backup at all: nothing is written outside the folder
             }
             Path path = to.root().resolve(file.getKey());

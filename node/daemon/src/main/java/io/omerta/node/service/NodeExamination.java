@@ -93,6 +93,8 @@ public final class NodeExamination implements FolderFiles.Parts {
             List<byte[]> journal = readJournal(hasFedJournal.orElseGet(folder.origin()::hadHistory));
             withLedger.ifPresent(own -> own.past(journal));
         });
+        self.filter(own -> own.terms().awaitsBase())
+                .ifPresent(own -> isGood("import", () -> readImport(own, passphrase)));
         isGood("origin", () -> readOrigin(withLedger.isPresent()));
         if (recomputing != null && hasFedJournal.isPresent() && config.isPresent()) {
             isGood("ledger", () -> recompute(withLedger.orElseThrow(), recomputing));
@@ -102,6 +104,17 @@ public final class NodeExamination implements FolderFiles.Parts {
         isGood("disk", () -> requireRoom(folder));
         config.ifPresent(own -> isGood("machines", () -> RentingSettings.requirePrograms(own)));
         config.filter(any -> !runs()).ifPresent(this::tryPorts);
+    }
+
+    private void readImport(LivePeer.Self self, char @Nullable [] passphrase) {
+        FolderImport steps = new FolderImport(folder, passphrase);
+        steps.check(self.terms());
+        note(
+                "import",
+                Verdict.USED,
+                steps.isDue()
+                        ? "this folder is of an earlier release; the next start imports it"
+                        : "done; the node waits for its network's base");
     }
 
     private void tryPorts(NodeConfig config) {

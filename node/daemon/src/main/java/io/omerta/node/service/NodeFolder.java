@@ -140,6 +140,15 @@ public record NodeFolder(Path root) {
         return new FolderOrigin(root, identityKey());
     }
 
+    /** See {@link FolderOrigin#isCopy}. */
+    boolean isCopy() {
+        try {
+            return origin().isCopy();
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e, root), e);
+        }
+    }
+
     private Path identityKey() {
         return root.resolve("identity.key");
     }

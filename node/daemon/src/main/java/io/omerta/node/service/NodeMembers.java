@@ -94,15 +94,20 @@ final class NodeMembers {
 
     /** Why this node cannot sign a list now. */
     Optional<String> obstacle(Membership list, MemberCommand command) {
+        PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
+        return (isSteward(list) && !list.hasConflict() ? node.admissions().obstacle(next) : Optional.<String>empty())
+                .or(() -> obstacleOfList(list, command));
+    }
+
+    /** The same without asking the ledger. */
+    Optional<String> obstacleOfList(Membership list, MemberCommand command) {
         if (!isSteward(list)) {
             return Optional.of(list.steward()
                     .map(steward -> "only the steward " + node.names().text(steward)
                             + " signs it; ask its owner to run this command")
                     .orElse(NO_STEWARD));
         }
-        PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
         return frozen(list)
-                .or(() -> node.admissions().obstacle(next))
                 .or(() -> node.look(
                         peer -> peer.memberNode().flatMap(members -> members.refusal(command, peer.chain()))));
     }

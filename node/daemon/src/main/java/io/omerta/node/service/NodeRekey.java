@@ -9,12 +9,14 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
@@ -111,10 +113,12 @@ final class NodeRekey {
         keys.change(key);
         steward.appoint(node.peerId(), key);
         members.follow();
+        Consumer<MemberCommand> signer =
+                node.baseWatch().isPresent() ? new BaselessLists(node, ByteString.EMPTY)::sign : members::command;
         if (former.grantMicros() > 0) {
-            members.command(new MemberCommand.SetGrant(former.grantMicros(), former.withoutGrant()));
+            signer.accept(new MemberCommand.SetGrant(former.grantMicros(), former.withoutGrant()));
         }
-        members.command(new MemberCommand.Admit(admitted));
+        signer.accept(new MemberCommand.Admit(admitted));
         details.put("steward", "this node");
         if (!admitted.isEmpty()) {
             details.put(

@@ -12,7 +12,8 @@ final class NodeWarnings {
     private NodeWarnings() {}
 
     static List<String> of(RunningNode node) {
-        List<String> warnings = new ArrayList<>(new V3Restore(node).warnings());
+        List<String> warnings = new ArrayList<>(
+                node.baseWatch().map(watch -> List.of(watch.warning())).orElseGet(new V3Restore(node)::warnings));
         warnings.addAll(node.invariants().warnings());
         changedTerms(node).ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
         warnings.addAll(node.access().warnings());
@@ -23,7 +24,7 @@ final class NodeWarnings {
         warnings.addAll(node.journalCare().warnings());
         node.unconfined().ifPresent(warnings::add);
         warnings.addAll(node.providerWarnings());
-        if (node.wrongClock().isEmpty()) { // else it is among the troubles
+        if (node.wrongClock().isEmpty() && node.baseWatch().isEmpty()) { // else it is among the troubles
             V3Clock.doubt(node).ifPresent(warnings::add);
         }
         return warnings;
@@ -33,7 +34,9 @@ final class NodeWarnings {
         List<String> all = node.neighbourTerms().differences();
         return all.size() <= NEIGHBOURS_NAMED_MAX
                 ? all
-                : List.of(all.get(0), all.size() + " neighbours have other terms; \"omerta node peers\" marks them");
+                : List.of(
+                        all.get(0),
+                        all.size() + " neighbours have other terms, or must upgrade; \"omerta node peers\" marks them");
     }
 
     private static Optional<String> changedTerms(RunningNode node) {

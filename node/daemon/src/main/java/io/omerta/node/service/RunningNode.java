@@ -23,6 +23,7 @@ import io.omerta.node.rent.provider.ImageProgress;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.node.udp.UdpMesh;
+import io.omerta.node.wallet.PastMoney;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.peer.Peer;
@@ -80,7 +81,9 @@ public final class RunningNode implements AutoCloseable {
     private final LedgerWatch invariants;
     private final LivePeer peer;
     private final LiveLedger ledger;
+    private final Optional<PastMoney> past;
     private final Optional<V3Migration> migration;
+    private final Optional<BaseWatch> baseWatch;
     private final UdpMesh mesh;
     private final NetworkAccess access;
     private final NeighbourClocks clocks;
@@ -93,6 +96,8 @@ public final class RunningNode implements AutoCloseable {
 
     private RunningNode(Start start, Supplier<JsonNode> page) throws IOException {
         this.start = start;
+        NodeExamination.requireRoom(start.folder());
+        new FolderImport(start.folder(), start.passphrase()).run(start.log()::warn);
         this.history = new V3Folder(start);
         this.settings = new LiveConfig(start);
         this.log = start.log();
@@ -104,7 +109,6 @@ public final class RunningNode implements AutoCloseable {
         NodeConfig config = settings.get();
         try {
             NodeFolder folder = start.folder();
-            NodeExamination.requireRoom(folder);
             settings.requirePrograms();
             FileJournal file = opened(FileJournal.open(folder.journal(), folder.synced()));
             if (file.isDoubtful()) {
@@ -113,6 +117,8 @@ public final class RunningNode implements AutoCloseable {
             FolderFiles files = FolderFiles.require(folder, config, start.passphrase());
             this.identity = files.identity();
             LivePeer.Self self = files.self();
+            this.past = files.past();
+            this.baseWatch = self.terms().awaitsBase() ? Optional.of(new BaseWatch(this, log)) : Optional.empty();
             history.open(file, self, this::opened);
             this.care = new JournalCare(
                     file,
@@ -126,7 +132,9 @@ public final class RunningNode implements AutoCloseable {
             opened(providing.watch(office, book, this::stop));
             LivePeer.Ports ports = new LivePeer.Ports(
                     care.journal(),
-                    config.get(ConfigKey.RECORDING) ? opened(PeerSetup.recorder(folder, config)) : null,
+                    config.get(ConfigKey.RECORDING) && baseWatch.isEmpty()
+                            ? opened(PeerSetup.recorder(folder, config))
+                            : null,
                     office,
                     clock,
                     ended);
@@ -147,7 +155,9 @@ public final class RunningNode implements AutoCloseable {
             opened(Recurring.until("clock", Duration.ofSeconds(1), clocks::confirm));
             this.neighbourTerms = new NeighbourTerms(peer, mesh, neighbours, names, log);
             opened(new Recurring("terms", Duration.ofSeconds(1), TERMS_PERIOD, neighbourTerms::poll));
-            serveLedger();
+            if (baseWatch.isEmpty()) {
+                serveLedger();
+            }
             book.findConflictsWith(this::conflict);
             new NodeMetrics(registry, this).watch(office);
             providing
@@ -164,6 +174,8 @@ public final class RunningNode implements AutoCloseable {
             opened(() -> server.withdraw(admin));
             providing.follow(access);
             office.serve(mesh, peer, identity.peerId());
+            baseWatch.ifPresent(
+                    watch -> opened(new Recurring("base", BaseWatch.PERIOD, BaseWatch.PERIOD, watch::step)));
         } catch (IOException | RuntimeException e) {
             abandon();
             // If the peer has ended, as on a full disk, the step that failed has only found it gone.
@@ -324,7 +336,10 @@ public final class RunningNode implements AutoCloseable {
 
     /** Why a peer would not take this node's payment or lock. */
     private Optional<String> conflict(PeerId other) {
-        return access.obstacle(other).or(() -> neighbourTerms.difference(other)).or(this::wrongClock);
+        return access.obstacle(other)
+                .or(() -> baseWatch.map(BaseWatch::warning))
+                .or(() -> neighbourTerms.difference(other))
+                .or(this::wrongClock);
     }
 
     /** What to tell the owner if most peers have another time. The node then signs no payment or lock. */
@@ -376,6 +391,23 @@ public final class RunningNode implements AutoCloseable {
 
     Admissions admissions() {
         return new Admissions(this);
+    }
+
+    /** Empty unless the node was imported. */
+    Optional<PastMoney> past() {
+        return past;
+    }
+
+    /** Empty unless the node lacks its base. */
+    Optional<BaseWatch> baseWatch() {
+        return baseWatch;
+    }
+
+    /** @throws NodeRefusedException starting with the outcome, if the node lacks its base */
+    void requireLedger(String outcome) {
+        baseWatch.ifPresent(watch -> {
+            throw new NodeRefusedException(outcome + ", because " + watch.warning());
+        });
     }
 
     /** Empty unless the node has a base. */

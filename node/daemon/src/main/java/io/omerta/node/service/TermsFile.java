@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The terms of a network in a file: the same bytes for all its members. */
@@ -85,6 +86,23 @@ public final class TermsFile {
                                         new Value.Int(terms.grantMicros()))));
     }
 
+    /** Whether a file holds the terms of a network that needs no import. Unlike {@link #read} it compiles nothing. */
+    static boolean isOfCreatedNetwork(Path file) {
+        return shapeIn(file).filter(CREATED::equals).isPresent();
+    }
+
+    /** Whether an earlier release would run its own protocol by a file. */
+    static boolean isOfEarlierProtocol(Path file) {
+        return shapeIn(file).filter(EARLIER::contains).isPresent();
+    }
+
+    private static Optional<StructShape> shapeIn(Path file) {
+        return new CanonicalDecoder().decode(entryOf(file)) instanceof Decoded.Accepted accepted
+                        && accepted.value() instanceof Struct terms
+                ? Optional.of(terms.shape())
+                : Optional.empty();
+    }
+
     /** Whether a file still holds these terms. Unlike {@link #read} it compiles nothing. */
     static boolean holds(Path file, NetworkTerms terms) {
         byte[] expected = encode(terms);
@@ -93,6 +111,14 @@ public final class TermsFile {
 
     /** @throws NodeRefusedException if the file holds no terms of this version */
     static NetworkTerms read(Path file) {
+        try {
+            return decode(entryOf(file));
+        } catch (IllegalArgumentException e) {
+            throw new NodeRefusedException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static byte[] entryOf(Path file) {
         List<byte[]> entries;
         try {
             entries = FileJournal.read(file);
@@ -101,11 +127,7 @@ public final class TermsFile {
                     file + ": cannot be read, or is damaged; copy it from another member, all have the same", e);
         }
         if (entries.size() == 1) {
-            try {
-                return decode(entries.get(0));
-            } catch (IllegalArgumentException e) {
-                throw new NodeRefusedException(file + ": " + e.getMessage(), e);
-            }
+            return entries.get(0);
         }
         throw new NodeRefusedException(file + ": holds no terms of a network; copy it from another member");
     }

@@ -1,7 +1,5 @@
 package io.omerta.node.service;
 
-import static java.util.Objects.requireNonNull;
-
 import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.JointJournal;
@@ -42,7 +40,11 @@ final class V3Folder {
     /** Each step can be repeated after a crash, since the folder counts as a copy until the last. */
     void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
         if (self.terms().awaitsBase()) {
-            throw new NodeRefusedException(folder.root() + ": this folder is not imported");
+            // A copy stays one until the node has a history.
+            if (!folder.origin().exists()) {
+                folder.origin().settle();
+            }
+            return;
         }
         NodeHistory history = new NodeHistory(folder, self);
         DiskStore own = openOrRebuild(history);
@@ -138,9 +140,12 @@ final class V3Folder {
         }
     }
 
-    /** Puts the store under a peer that has taken no input yet. */
+    /** Puts the store under a peer that has taken no input yet. A node without a base has none. */
     LivePeer.Ports ports(LivePeer.Ports ofJournal) throws IOException {
-        DiskStore own = requireNonNull(store);
+        DiskStore own = store;
+        if (own == null) {
+            return ofJournal;
+        }
         if (ofJournal.recorder() != null) {
             RecordedLedger.keep(folder.recording(), own);
         }

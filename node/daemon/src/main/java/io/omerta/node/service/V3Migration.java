@@ -2,12 +2,15 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.importer.Carried;
+import io.omerta.importer.Imported;
 import io.omerta.node.api.LedgerRequests;
-import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.PastMoney;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.wire.Hash;
@@ -21,9 +24,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** What a node of protocol v3 still does because its network comes from v2: it publishes what it has carried, and lets the steward settle differences. */
+/** What a node still does because its network is imported: it publishes what it has carried, and lets the steward settle differences. */
 final class V3Migration {
     private static final Duration PERIOD = Duration.ofSeconds(3);
 
@@ -43,6 +45,7 @@ final class V3Migration {
     static Optional<V3Migration> begin(RunningNode node) {
         NetworkTerms terms = node.peer().terms();
         Optional<V3Migration> migration = terms.network().baseId().map(base -> new V3Migration(node, base));
+        migration.ifPresent(V3Migration::keepOwnersLimits);
         migration.ifPresent(V3Migration::publish);
         return migration;
     }
@@ -54,6 +57,16 @@ final class V3Migration {
         this.base = files.requireBase(id);
         this.carried = files.carried();
         this.unpublished = new LinkedHashSet<>(carried.deals());
+    }
+
+    /** The ledger would add the trust of an admission to them. A limit that the owner has set since stays. */
+    private void keepOwnersLimits() {
+        for (Imported.Trust trust : node.past().map(PastMoney::trust).orElse(List.of())) {
+            if (trust.origin() != Imported.Trust.Origin.EARNED
+                    && !ledger.read(own -> own.readings().hasOwnLimit(trust.peer()))) {
+                node.command(new PeerCommand.Trust(trust.peer(), trust.micros()).toInput());
+            }
+        }
     }
 
     /** Passes the base on, and publishes each deal when what it needs has arrived. */
@@ -102,18 +115,29 @@ final class V3Migration {
     // ---- The owner's command
 
     static ObjectNode answer(RunningNode node, LedgerRequests.Migrate request) {
-        return node.migration()
-                .orElseThrow(() -> new NodeRefusedException(
-                        "this network was created with protocol v3, so there is nothing to move or to settle"))
-                .settle(request.settle());
+        String settlement = request.settle();
+        if (node.baseWatch().isPresent()) {
+            return node.baseWatch().get().answer(request);
+        } else if (settlement != null) {
+            return node.migration()
+                    .orElseThrow(() -> new NodeRefusedException(
+                            "this network has no base, so there is nothing to move or to settle"))
+                    .settle(settlement);
+        }
+        ObjectNode answer = JsonNodeFactory.instance
+                .objectNode()
+                .put("state", node.migration().isPresent() ? "moved" : "nothing to move");
+        MigrationStatus.lines(node).forEach(line -> line.addTo(answer));
+        if (node.migration().isPresent()) {
+            node.neighbourTerms().refresh();
+            node.neighbourTerms().withoutBase().stream()
+                    .map(node.names()::text)
+                    .forEach(answer.putArray("connected_without_the_base")::add);
+        }
+        return answer;
     }
 
-    private ObjectNode settle(@Nullable String text) {
-        if (text == null) {
-            throw new NodeRefusedException(
-                    "this network has moved to protocol v3 already, on " + day(base.takenSeconds())
-                            + ", so nothing was changed; \"omerta node status\" compares the old balance with the new one");
-        }
+    private ObjectNode settle(String text) {
 
         int equals = text.indexOf('=');
         if (equals < 0) {
@@ -150,8 +174,18 @@ final class V3Migration {
         return base;
     }
 
+    /** With what the node has earned and spent in protocol v1, as far as no balance includes that. */
     Optional<Carried.OldBalance> oldBalance() {
-        return Optional.ofNullable(carried.old());
+        Optional<Carried.OldBalance> ofV2 = Optional.ofNullable(carried.old());
+        return node.past()
+                .filter(past -> past.unsettledV1Micros() != 0)
+                .map(past -> {
+                    Carried.OldBalance old = ofV2.orElseGet(() -> new Carried.OldBalance(
+                            newMicros() - addedMicros(node.peerId()), past.onlineSeconds(), false));
+                    return new Carried.OldBalance(
+                            old.micros() + past.unsettledV1Micros(), old.onlineSeconds(), old.wasRestored());
+                })
+                .or(() -> ofV2);
     }
 
     /** See {@link Carried#newMicros}. */

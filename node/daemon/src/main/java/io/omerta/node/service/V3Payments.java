@@ -36,6 +36,7 @@ final class V3Payments {
     }
 
     ObjectNode pay(LedgerRequests.Pay request) {
+        node.requireLedger("nothing was paid");
         PeerId payee = new PeerLookup(node).find(request.peer());
         long micros = micros(request.amount());
         if (micros == 0) {

@@ -16,9 +16,9 @@ final class V3Status {
         this.node = node;
     }
 
-    /** None while the node is out of the network: nobody sends it what the member list names. */
+    /** None without a base, or while the node is out of the network: nobody sends it what the member list names. */
     static List<StatusLine> lines(RunningNode node) {
-        return node.access().get().isOut()
+        return node.baseWatch().isPresent() || node.access().get().isOut()
                 ? List.of()
                 : new V3Status(node).text().lines();
     }
@@ -33,7 +33,7 @@ final class V3Status {
         Membership list = new NodeMembers(node).membership();
         long ownMicros = new V3Supply(node).receivedMicros(node.peerId());
         status.put("protocol", "v3");
-        if (list.number() > 0) {
+        if (list.number() > 0 && node.baseWatch().isEmpty()) {
             status.put(
                     "grant",
                     Amount.text(list.grantMicros()) + " credits; "

@@ -28,6 +28,7 @@ final class V3Supply {
     }
 
     ObjectNode supply(LedgerRequests.Supply request) {
+        node.requireLedger("there are no grants yet");
         String grant = request.grant();
         if (grant != null) {
             raise(micros(grant));
@@ -105,6 +106,7 @@ final class V3Supply {
 
     /** The ledger itself caps each grant, so what is left to audit is whom the stewards have given one. */
     ObjectNode audit(LedgerRequests.Audit request) {
+        node.requireLedger("there are no grants yet");
         PeerId steward = new PeerLookup(node).find(request.peer());
         Membership list = members.membership();
         Map<PeerId, Long> received = receivedMicros();

@@ -3,8 +3,10 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.importer.Payment;
 import io.omerta.node.wallet.AccountJson;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.PastMoney;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.PeerCommand;
@@ -16,14 +18,21 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The answers of {@code wallet} and {@code trust}. */
 final class V3Wallet {
     private static final int LISTED_MAX = 50;
+    private static final String BY_OWNER = "set by \"omerta node trust\"";
+
+    /** Begins a {@code next} that is a place among the imported payments, and no id. */
+    private static final String PLACE = "0".repeat(56);
 
     /** One look, so that the figures fit together. */
     private record Reading(AccountSummary account, Earnings.Sums earnings, long allowanceMicros, List<Limit> limits) {}
@@ -56,6 +65,7 @@ final class V3Wallet {
         Earnings.addFreeHours(answer, node);
         answer.put("risked_on_strangers_at_most", Amount.text(reading.allowanceMicros()));
         account.addPayments(answer);
+        var unused = addPastPayments(answer, 0);
         Earnings.addRentals(answer, node);
         ArrayNode rows = answer.putArray("trust");
         reading.limits().forEach(limit -> rows.addObject()
@@ -64,7 +74,50 @@ final class V3Wallet {
                 .put("at_risk_credits", Amount.text(limit.trusted().atRiskMicros()))
                 .put("connected", node.isConnected(limit.trusted().peer()))
                 .put("why", why(limit)));
+        node.baseWatch().ifPresent(watch -> node.past()
+                .ifPresent(past -> putImported(past, answer.put("note", watch.warning()))));
         return answer;
+    }
+
+    /** What a node without a ledger has had before. */
+    private void putImported(PastMoney past, ObjectNode answer) {
+        past.putBalance(answer);
+        ArrayNode rows = answer.putArray("trust");
+        past.trust().stream().limit(LISTED_MAX).forEach(trust -> rows.addObject()
+                .put("peer", node.names().text(trust.peer()))
+                .put("trusted_for_credits", Amount.text(trust.micros()))
+                .put("at_risk_credits", "0")
+                .put("connected", node.isConnected(trust.peer()))
+                .put(
+                        "why",
+                        switch (trust.origin()) {
+                            case EARNED -> "introduced, or dealt with";
+                            case OWNER -> BY_OWNER;
+                            case CONVICTED -> "proved a liar";
+                        }));
+    }
+
+    /**
+     * Fills the table of payments with those from before the base.
+     *
+     * @param first its place among all imported payments
+     * @return the place of the first one that has found no room
+     */
+    private OptionalInt addPastPayments(ObjectNode answer, int first) {
+        PastMoney past = node.past().orElse(null);
+        return past == null
+                ? OptionalInt.empty()
+                : node.ledger().read(ledger -> {
+                    for (int place = first; place < past.payments().size(); place++) {
+                        Optional<Payment> shown = PastMoney.outside(
+                                ledger.node().history(), past.payments().get(place));
+                        if (shown.isPresent() && answer.path("payments").size() >= LISTED_MAX) {
+                            return OptionalInt.of(place);
+                        }
+                        shown.ifPresent(payment -> past.addRow(answer, payment, node.names()::text));
+                    }
+                    return OptionalInt.empty();
+                });
     }
 
     /**
@@ -77,13 +130,19 @@ final class V3Wallet {
             throw new NodeRefusedException("\"from\" is the \"next\" of an earlier answer, with 64 hexadecimal digits");
         }
         Hash first = from.isEmpty() ? null : Hash.ofHex(from);
-        List<Transfer> found =
-                node.ledger().readSynced(ledger -> ledger.readings().transfers(first, LISTED_MAX + 1));
+        boolean isPast = from.startsWith(PLACE);
+        List<Transfer> found = isPast
+                ? List.of()
+                : node.ledger().readSynced(ledger -> ledger.readings().transfers(first, LISTED_MAX + 1));
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         AccountJson.addPayments(answer, found.stream().limit(LISTED_MAX).toList(), node.peerId(), node.names()::text);
-        return found.size() > LISTED_MAX
-                ? answer.put("next", found.get(LISTED_MAX).id().toHex())
-                : answer;
+        if (found.size() > LISTED_MAX) {
+            return answer.put("next", found.get(LISTED_MAX).id().toHex());
+        }
+        int place = isPast ? (int) Math.min(Long.parseLong(from.substring(PLACE.length()), 16), Integer.MAX_VALUE) : 0;
+        addPastPayments(answer, place)
+                .ifPresent(next -> answer.put("next", PLACE + HexFormat.of().toHexDigits(next)));
+        return answer;
     }
 
     private static String why(Limit limit) {
@@ -92,7 +151,7 @@ final class V3Wallet {
             return WalletText.why(trusted);
         }
         return limit.isByOwner()
-                ? "set by \"omerta node trust\""
+                ? BY_OWNER
                 : limit.isByAdmission()
                         ? "admitted" + (trusted.isAnchor() ? ", and an anchor" : "")
                         : WalletText.why(trusted);
@@ -144,6 +203,7 @@ final class V3Wallet {
 
     /** Sets a peer's trust limit. */
     ObjectNode trust(PeerId peer, String credits) {
+        node.requireLedger("the trust limit is unchanged");
         long micros = V3Payments.micros(credits);
         if (node.ledger().read(own -> own.belief().isExcluded(peer))) {
             throw new NodeRefusedException(

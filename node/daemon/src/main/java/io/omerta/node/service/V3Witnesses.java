@@ -31,6 +31,7 @@ final class V3Witnesses {
     }
 
     ObjectNode answer(LedgerRequests.Witnesses request) {
+        node.requireLedger("there are no witnesses yet");
         PeerLookup lookup = new PeerLookup(node);
         List<PeerId> named = request.peers().stream()
                 .map(text -> lookup.isSelf(text) ? node.peerId() : lookup.find(text))

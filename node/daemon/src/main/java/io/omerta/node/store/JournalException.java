@@ -76,16 +76,7 @@ public class JournalException extends RuntimeException {
                 null);
     }
 
-    static JournalException statementsUnread(Path folder, IOException cause) {
-        return new JournalException(
-                folder + ": cannot read a stored statement: " + cause.getMessage()
-                        + "; check the disk and restart the node, which restores its statements from the journal",
-                -1,
-                true,
-                cause);
-    }
-
-    /** For the store of protocol v3, which is one log with the journal. */
+    /** For the store, which is one log with the journal. */
     public static JournalException ofHistory(String message, boolean passing, @Nullable Throwable cause) {
         return new JournalException(message, -1, passing, cause);
     }

@@ -1,14 +1,19 @@
 package io.omerta.node.wallet;
 
+import io.omerta.importer.Payment;
 import io.omerta.protocol.peer.v3.StoredHistory;
 import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Prints all that has changed one account's balance, line by line and the oldest first, with a running sum. */
 public final class AccountStatement {
@@ -36,15 +41,23 @@ public final class AccountStatement {
     /**
      * Returns whether the lines add up to the ledger's balance.
      *
+     * @param past of this account, if it is known; its payments are in the base already, so their lines have no balance
      * @param progress is called after each statement of the history
      */
-    public boolean print(Runnable progress) {
+    public boolean print(@Nullable PastMoney past, Runnable progress) {
         Account state = ledger.account(account);
         out.accept("account: " + names.apply(account));
         print("time", "peer", "credits", "fee", "balance", "for");
+        if (past != null) {
+            printPayments(past);
+        }
+        if (past != null && stored.history().terms().base() == null) {
+            out.accept("balance: " + Amount.text(past.balance().freeMicros()));
+            return true;
+        }
         long addedMicros = stored.history().addedMicros(account);
         if (stored.history().terms().base() != null) {
-            line("", "", state.carriedMicros() - addedMicros, 0, "carried over from protocol v2, with open locks");
+            line("", "", state.carriedMicros() - addedMicros, 0, "in the base, with open locks");
         }
         if (addedMicros > 0) {
             line("", "", addedMicros, 0, "added by the steward");
@@ -60,6 +73,18 @@ public final class AccountStatement {
         });
         out.accept("balance: " + Amount.text(state.balanceMicros()));
         return sumMicros == state.balanceMicros();
+    }
+
+    private void printPayments(PastMoney past) {
+        List<Payment> payments = new ArrayList<>(past.outside(stored.history()).toList());
+        Collections.reverse(payments);
+        payments.forEach(payment -> print(
+                PastMoney.since(payment),
+                PastMoney.peer(payment, names),
+                PastMoney.credits(payment),
+                "",
+                "",
+                past.reason(payment) + "; " + PastMoney.state(payment)));
     }
 
     private void add(Fact.Entry entry) {

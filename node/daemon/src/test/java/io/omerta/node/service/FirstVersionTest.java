@@ -50,6 +50,10 @@ class FirstVersionTest {
         for (int i = 0; i < heights.length; i++) {
             try (RunningNode node = start(new NodeFolder(temporary.resolve("session/node-" + i)))) {
                 assertEquals(heights[i], node.look(Peer::chain).height(), "node-" + i);
+                assertEquals(
+                        i == 0 ? 0 : 1,
+                        new V3Wallet(node).answer().path("payments").size(),
+                        "node-" + i);
             }
         }
     }

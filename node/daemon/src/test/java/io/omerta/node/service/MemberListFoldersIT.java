@@ -49,8 +49,8 @@ class MemberListFoldersIT {
         try (RunningNode node = resume("consumer", COPIED)) {
             assertStewardIsWhole(node);
             assertEquals(
-                    "2027-01-18T06:18:40Z",
-                    new V3Wallet(node).answer().at("/payments/0/locked_until").asText());
+                    "imported, not confirmed",
+                    new V3Wallet(node).answer().at("/payments/0/state").asText());
         }
     }
 
@@ -95,7 +95,9 @@ class MemberListFoldersIT {
                 // These describe the node's present work, and it reaches no provider here.
                 ObjectNode job = ((ObjectNode) stored.get(i)).remove(List.of("waiting_for", "lines", "lines_ever"));
                 if (job.path("id").asText().equals(RUNNING_JOB)) {
-                    job.remove(List.of("waiting", "running", "machines", "machines_coming"));
+                    // Its rental has ended with the import.
+                    job.remove(
+                            List.of("waiting", "running", "machines", "machines_coming", "settled", "credits_at_most"));
                 }
                 job.withObjectProperty("filter").remove("exclude_ignored"); // what Git ignores stays home in every job
                 assertHas(job, today.get(i), "job " + i);
@@ -127,7 +129,13 @@ class MemberListFoldersIT {
     @Test
     void aNodeThatHasReturnedKeepsItsMoneyAndChain() throws Exception {
         try (RunningNode node = resume("returned", COMPACTED)) {
-            assertEquals(List.of("993.97", "0.03", "6"), credits(node, "free", "deposit", "spent"));
+            assertEquals(List.of("993.97", "0.03"), credits(node, "free", "deposit"));
+            assertEquals(
+                    6_000_000,
+                    node.past().orElseThrow().payments().stream()
+                            .filter(each -> !each.isIncome())
+                            .mapToLong(each -> each.micros())
+                            .sum());
             assertEquals("5191ac642e527bd60336ff8f49e14d96dd298b1c266bf4831829b5eae933673f", hashAt(node, 10));
         }
     }

@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,35 +15,33 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.store.ChainFile;
-import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.Value;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
-/** Real nodes on loopback whose clock a test winds forward. A node that switches is started again, as {@code omerta node start} does. */
+/** Real nodes on loopback whose clock begins when their folders were stored. A node that switches is started again, as {@code omerta node start} does. */
 final class MovingNetwork implements AutoCloseable, HostClock {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration STEP = Duration.ofSeconds(20);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Path root;
     private final HostClock system = HostClock.system();
     private final long offsetNanos;
-    private final AtomicLong skippedNanos = new AtomicLong();
     private final Map<String, PeerId> ids = new ConcurrentHashMap<>();
     private final Map<String, RunningNode> running = new LinkedHashMap<>();
 
@@ -53,12 +52,12 @@ final class MovingNetwork implements AutoCloseable, HostClock {
 
     @Override
     public long wallNanos() {
-        return system.wallNanos() + offsetNanos + skippedNanos.get();
+        return system.wallNanos() + offsetNanos;
     }
 
     @Override
     public long elapsedNanos() {
-        return system.elapsedNanos() + skippedNanos.get();
+        return system.elapsedNanos();
     }
 
     NodeFolder folder(String name) {
@@ -66,7 +65,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     PeerId id(String name) {
-        return ids.computeIfAbsent(name, unknown -> folder(name).preparedId(null));
+        return ids.computeIfAbsent(name, unknown -> folder(name).peerId(null));
     }
 
     RunningNode node(String name) {
@@ -96,23 +95,8 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         }
     }
 
-    /** As in a crash. */
-    void halt(String name) {
-        running.remove(name).halt();
-    }
-
     String invite(String inviter) {
         return ask(inviter, "invite").path("invite").asText();
-    }
-
-    /** Makes every write of a file fail, by taking the name of its draft. */
-    Path block(String name, String file) throws IOException {
-        return Files.createDirectories(root.resolve(name).resolve(file + ".next/taken"));
-    }
-
-    void unblock(Path taken) throws IOException {
-        Files.delete(taken);
-        Files.deleteIfExists(taken.getParent());
     }
 
     void join(String name, String inviter) throws Exception {
@@ -140,21 +124,6 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         return new NodeAdmin(node(name)).answer(Commands.read(request));
     }
 
-    /** Returns when both have its closing. Portions from a reserve may be paid meanwhile. */
-    void payUnderV2(String payer, String payee, String credits) throws Exception {
-        ask(payer, "pay", "peer", id(payee).toHex(), "amount", credits);
-        await(
-                payee + " is paid",
-                () -> hasClosing(payer, "MONEY_PAID", credits) && hasClosing(payee, "MONEY_CLOSED", credits));
-    }
-
-    private boolean hasClosing(String name, String type, String credits) {
-        return node(name).look(peer -> peer.chain().heldFrom(0).stream()
-                .anyMatch(block -> block.type().equals(type)
-                        && block.body().get("closing") instanceof Struct closing
-                        && new Value.Int(Amount.micros(credits)).equals(closing.get("total"))));
-    }
-
     /** Returns what was shown. */
     JsonNode migrate(String steward) {
         JsonNode shown = ask(steward, "migrate");
@@ -175,42 +144,55 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     long balanceMicros(String at, String account) {
-        return node(at).look(peer -> peer.money().orElseThrow().counted().freeMicros(id(account)));
+        return node(at).ledger().read(own -> own.node().history().ledger().balanceMicros(id(account)));
+    }
+
+    /** Appoints a steward, and has running members follow it. */
+    void appoint(String steward, String... members) {
+        ask(steward, "rekey");
+        String invite = invite(steward);
+        Stream.of(members).forEach(name -> ask(name, "rekey", "key", invite));
+    }
+
+    List<String> statement(String name) {
+        List<String> lines = new ArrayList<>();
+        try (FolderHistory history = FolderHistory.read(folder(name))) {
+            assertTrue(history.printAccount(null, lines::add, () -> {}), lines::toString);
+        }
+        return lines;
+    }
+
+    /** The node's history, after the independent checker has computed the same balances from it. */
+    JsonNode checked(String name) throws IOException, InterruptedException {
+        assertEquals(
+                List.of(), node(name).ledger().readSynced(own -> own.readings().checkSums()));
+        statement(name);
+        Path export = root.resolve(name + ".json");
+        try (FolderHistory history = FolderHistory.read(folder(name));
+                OutputStream out = Files.newOutputStream(export)) {
+            history.writeJson(out, () -> {});
+        }
+        Process checker = new ProcessBuilder("python3", "../python/src/omerta/ledger.py", export.toString())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(checker.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, checker.waitFor(), said);
+        return JSON.readTree(export.toFile());
     }
 
     String warnings(String name) {
         return ask(name, "status").path("warnings").toString();
     }
 
-    /** While no node runs. */
-    void skip(Duration time) {
-        skippedNanos.addAndGet(time.toNanos());
-    }
-
-    /** In steps that are short enough for the nodes to stay online. */
-    void pass(Duration time) throws InterruptedException {
-        for (long step = 0; step < time.dividedBy(STEP); step++) {
-            skip(STEP);
-            running.values().forEach(node -> node.look(peer -> true));
-            Thread.sleep(10);
-        }
-    }
-
     void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
-        await(what, Duration.ZERO, condition);
-    }
-
-    /** @param skipped at each look */
-    void await(String what, Duration skipped, BooleanSupplier condition) throws IOException, InterruptedException {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertTrue(
                     System.nanoTime() - until < 0,
                     () -> "this did not happen: " + what
                             + running.keySet().stream()
-                                    .map(name -> "\n" + name + ": " + ask(name, "status"))
+                                    .map(name -> "\n" + name + ": " + ask(name, "status") + ask(name, "wallet"))
                                     .toList());
-            pass(skipped);
             Thread.sleep(40);
             for (String name : List.copyOf(running.keySet())) {
                 if (node(name).isToRestart()) {

@@ -1,7 +1,6 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,19 +8,12 @@ import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.session.SessionCommand;
-import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.transaction.ShippedTransactions;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OpenSessionFoldersIT {
     private static final Instant COPIED = Instant.parse("2027-01-01T22:00:55Z");
     private static final String CONSUMER_HEAD = "c128b7ecb38ce179d505cd813543bbb265770590ef79e1d4050eb87bb60dd649";
-    private static final Hash SESSION =
-            Hash.of(HexFormat.of().parseHex("fda126b42c0a9d5bc8c75ac4c3811a8f994583da26e1ffe6968c7f78a71b7740"));
 
     @TempDir
     private Path temporary;
@@ -64,21 +54,12 @@ class OpenSessionFoldersIT {
         return new V3Wallet(node).answer().path(field + "_credits").asText();
     }
 
-    private static String state(RunningNode node, ShippedTransactions transaction) {
-        return node.peer()
-                .book()
-                .machine(new SessionKey(transaction.id(), SESSION, "Consumer"))
-                .map(machine -> machine.state().name())
-                .orElse("");
-    }
-
     @Test
-    void chainMoneySessionAndJobAreAsTheyWereAndTheSessionIsSettled() throws Exception {
+    void chainMoneyAndJobAreAsTheyWere() throws Exception {
         try (RunningNode consumer = start("consumer")) {
             assertEquals(CONSUMER_HEAD, hashAt(consumer, 4));
             assertEquals("488.88", wallet(consumer, "free"));
             assertEquals("3.6", wallet(consumer, "locked"));
-            assertEquals("METERED", state(consumer, ShippedTransactions.METERING));
             JsonNode vm = DeskClient.rented(consumer.folder().machineSocket())
                     .iterator()
                     .next();
@@ -93,30 +74,9 @@ class OpenSessionFoldersIT {
             assertEquals(
                     "task 0\n", Files.readString(Path.of(job.path("results").asText(), "0.out")));
 
-            folder("provider").introduce(List.of(TestNodes.address(consumer)));
             try (RunningNode provider = start("provider")) {
                 assertEquals("b0acc96e48803ece5f048409977499e613a57aca696fbbe2a430eec41e20c2fd", hashAt(provider, 3));
-                TestNodes.await(() -> consumer.isConnected(provider.peerId()));
-                consumer.peer()
-                        .command(new SessionCommand.Trigger(
-                                new SessionKey(ShippedTransactions.METERING.id(), SESSION, "Consumer"),
-                                "stop",
-                                List.of(new Value.EnumMember("DONE"))));
-                TestNodes.await(
-                        () -> state(consumer, ShippedTransactions.CLOSING).equals("PAID"));
-                assertEquals(wallet(provider, "earned"), wallet(consumer, "spent"));
-                assertEquals(
-                        Amount.micros(wallet(consumer, "spent")),
-                        new V3Wallet(consumer)
-                                .answer()
-                                .path("payments")
-                                .valueStream()
-                                .mapToLong(row -> Amount.micros(
-                                        row.path("credits").asText().replace("-", "")))
-                                .sum());
-                // 40 s were signed for; the last receipt may add some of the time since.
-                long rentMicros = Amount.micros(wallet(provider, "earned")) - 7_500_000;
-                assertTrue(rentMicros >= 40_000 && rentMicros <= 120_000, "rent " + rentMicros);
+                assertEquals("7.54", wallet(provider, "incoming"));
             }
         }
     }

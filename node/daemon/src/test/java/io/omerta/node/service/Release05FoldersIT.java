@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -186,9 +187,18 @@ class Release05FoldersIT {
         JsonNode shown = shown(network, name, "wallet");
         JsonNode wallet = new NodeAdmin(node).answer(Commands.read(command("wallet")));
         assertTrue(shown.has("free_credits"));
-        AMOUNTS.forEach(amount -> assertEquals(shown.path(amount), wallet.path(amount), amount));
+        AMOUNTS.stream()
+                .filter(amount -> shown.has(amount) || !network.equals("v2"))
+                .forEach(amount -> assertEquals(shown.path(amount), wallet.path(amount), amount));
         assertEquals(limits(shown), limits(wallet));
-        assertEquals(endedPayments(shown), endedPayments(wallet));
+        List<String> payments = new ArrayList<>(endedPayments(shown));
+        if (network.equals("migrated") && Files.exists(node.folder().root().resolve("journal.v2"))) {
+            // Release 0.5 no longer showed these.
+            endedPayments(shown("v2", name, "wallet")).stream()
+                    .filter(row -> !payments.contains(row))
+                    .forEach(payments::add);
+        }
+        assertEquals(payments, endedPayments(wallet));
         assertEquals(
                 rows(shown.path("rentals"), any -> true, "since", "peer"),
                 rows(wallet.path("rentals"), any -> true, "since", "peer"));
@@ -214,7 +224,9 @@ class Release05FoldersIT {
     private static List<String> endedPayments(JsonNode wallet) {
         return rows(
                 wallet.required("payments"),
-                row -> !row.path("state").asText().equals("goes on"),
+                row -> !row.path("state").asText().equals("goes on")
+                        && !(row.path("state").asText().endsWith("not confirmed")
+                                && !row.path("for").asText().equals("given")),
                 "since",
                 "peer",
                 "credits",

@@ -1,12 +1,13 @@
 package io.omerta.node.rent.payment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What machines that are over have cost, for when the journal has dropped their sessions. For use by several threads. */
@@ -22,25 +23,35 @@ public final class Bills {
         this.payment = payment;
     }
 
-    private Path file(Hash session) {
+    private static Path file(Path folder, Hash session) {
         return folder.resolve(session.toHex() + ".bill");
     }
 
-    /** Takes up what an earlier life has kept. A bill that cannot be read is as none: the whole price is reckoned with then. */
+    /** Takes up what an earlier life has kept. Without a bill the whole price is reckoned with. */
     public void read(Hash session) {
+        stored(folder, session).ifPresentOrElse(bill -> kept.put(session, bill), () -> kept.remove(session));
+    }
+
+    /** A bill that cannot be read is as none. */
+    public static Optional<Payment.Standing> stored(Path folder, Hash session) {
         try {
-            JsonNode json = JSON.readTree(file(session).toFile());
-            if (json.path("paid_micros").isIntegralNumber()) {
-                kept.put(
-                        session,
-                        new Payment.Standing(
-                                Payment.Stage.OVER,
-                                json.path("problem").asText(),
-                                json.path("paid_micros").asLong()));
-            }
-        } catch (IOException e) {
-            kept.remove(session);
+            return Optional.of(JSON.readTree(file(folder, session).toFile()))
+                    .filter(json -> json.path("paid_micros").isIntegralNumber())
+                    .map(json -> new Payment.Standing(
+                            Payment.Stage.OVER,
+                            json.path("problem").asText(),
+                            json.path("paid_micros").asLong()));
+        } catch (IOException none) {
+            return Optional.empty();
         }
+    }
+
+    public static void store(Path folder, Hash session, Payment.Standing bill) throws IOException {
+        DurableFile.write(
+                file(folder, session),
+                JSON.writeValueAsBytes(JSON.createObjectNode()
+                        .put("paid_micros", bill.paidMicros())
+                        .put("problem", bill.problem())));
     }
 
     /** How a session stands, or how it has ended if the payment knows nothing of it. */
@@ -57,11 +68,7 @@ public final class Bills {
     public void keep(Hash session, Payment.Standing now) {
         if (now.stage() == Payment.Stage.OVER && !now.equals(kept.get(session))) {
             try {
-                JSON.writeValue(
-                        file(session).toFile(),
-                        JSON.createObjectNode()
-                                .put("paid_micros", now.paidMicros())
-                                .put("problem", now.problem()));
+                store(folder, session, now);
                 kept.put(session, now);
             } catch (IOException e) {
                 kept.remove(session); // so that it is tried again
@@ -71,6 +78,6 @@ public final class Bills {
 
     public void forget(Hash session) throws IOException {
         kept.remove(session);
-        Files.deleteIfExists(file(session));
+        Files.deleteIfExists(file(folder, session));
     }
 }
