@@ -85,7 +85,7 @@ class DrawnClubsIT {
     @Test
     void aClubThatStaysSplitIsBadAndHasAReplayCommand() {
         RunOutcome run = run(
-                "seed=16",
+                "seed=1",
                 "replications=1",
                 "network.nodes=2",
                 "workload.fewest_members=2",
@@ -100,7 +100,7 @@ class DrawnClubsIT {
                 .filter(table -> table.id().equals("bad-clubs"))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(bad.rows().get(0).get(1).endsWith("--seed 16 --replications 1"), bad::toString);
+        assertTrue(bad.rows().get(0).get(1).endsWith("--seed 1 --replications 1"), bad::toString);
     }
 
     @Test
