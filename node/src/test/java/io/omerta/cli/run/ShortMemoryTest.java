@@ -65,9 +65,9 @@ class ShortMemoryTest {
                 "--runs",
                 "1",
                 "--set",
-                "network.nodes=60",
+                "network={preset: omerta, nodes: 2300, overlay: {type: random-regular, degree: 4}}",
                 "--set",
-                "workload={type: sessions, sessions: 1500, interval: 20 ms, amount: 1 cr, session_duration: 1 h}");
+                "workload={type: sessions, sessions: 1}");
 
         assertTrue(said.contains("a run ran out of memory"), said);
     }
