@@ -1,6 +1,6 @@
 """Turns the manual's Markdown into target/site. Run it through build.sh, which installs the tools.
 
-The pages lie beside their modules and link to source files, as suits a Git host. Zensical wants one folder that holds
+The pages lie in docs and link to source files, as suits a Git host. Zensical wants one folder that holds
 only pages. So this copies the README, and all that links lead to from there, into such a folder.
 """
 
@@ -26,7 +26,7 @@ CODE_OR_LINK = re.compile(r"^```.*?^```|`[^`]*`|\]\((?![a-z]+:)(?P<file>[^)#\s]+
 ENTRY = re.compile(r"- \[(?P<title>[^]]+)\]\((?P<file>[^)#]+\.md)\)(: (?P<summary>.*))?")
 INLINE_TAG = re.compile(r"</?(a|code|em|strong)\b[^>]*>")
 # The search ranks the pages lower that are under these names in the contents.
-WEIGHTS = {"Earlier protocols": 0.3, "Scenario keys": 0.5}
+WEIGHTS = {"Reference studies": 0.3, "Scenario keys": 0.5}
 
 # The files of npm packages that the site serves itself.
 LIBRARIES = {

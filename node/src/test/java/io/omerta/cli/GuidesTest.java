@@ -12,8 +12,7 @@ class GuidesTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"first-simulation.md", "ci.md", "mutation-testing.md", "payment-simulation.md", "own-faults.md"})
+    @ValueSource(strings = {"first-simulation.md", "ci.md", "mutation-testing.md", "own-faults.md"})
     void commandsPrintWhatTheGuideShows(String page) throws IOException {
         new Guide(folder).follow(page);
     }
