@@ -44,9 +44,6 @@
     <module>protocol/core</module>
     <module>protocol/language</module>
     <module>protocol/ledger</module>
-    <module>protocol/v1</module>
-    <module>protocol/v2</module>
-    <module>protocol/v3</module>
     <module>protocol</module>
     <module>sim-core</module>
     <module>sim-network/core</module>
@@ -121,9 +118,6 @@
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version></dependency>

@@ -142,8 +142,6 @@
                 <alias of="protocol"/>
                 <alias of="protocol-core"/>
                 <alias of="protocol-language"/>
-                <alias of="protocol-v1"/>
-                <alias of="protocol-v2"/>
                 <alias of="reports"/>
                 <alias of="scenarios"/>
                 <alias of="sim-agents"/>

@@ -10,24 +10,21 @@
   </parent>
   <artifactId>protocol</artifactId>
   <name>Omerta protocol</name>
-  <description>Assembles a peer from both protocol versions; the built-in transactions.</description>
+  <description>Assembles a peer; the built-in transactions.</description>
 
   <properties>
     <module.name>io.omerta.protocol</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
-    <errorprone.exempt.tests>Facts|MoneyRulesTest|SchedulerTest</errorprone.exempt.tests>
+    <errorprone.exempt.tests>MoneyRulesTest|SchedulerTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId></dependency>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId></dependency>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v3</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <!-- The TLA+ tools with TLC as ProB publishes them, to check exported modules; those of TLA+ itself are no release. -->
     <dependency><groupId>de.hhu.stups</groupId><artifactId>tlatools</artifactId><version>1.1.0</version><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -48,15 +45,14 @@
 
   <profiles>
     <profile>
-      <!-- Mutants of protocol/ledger and protocol/v2, see docs/testing.md. They run here because the transactions' tests are its callers. -->
+      <!-- Mutants of protocol/ledger, see docs/testing.md. They run here because the transactions' tests are its callers. -->
       <id>mutants</id>
       <properties>
-        <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.steward.*,io.omerta.protocol.supply.*</mutants.classes>
-        <mutants.tests>~io\.omerta\.protocol\.(?!.*(benchmark|Exploration|Drawn)).*(money|members|steward|supply|Money|LocksWithGrace|PausedSessions|SilentWitnesses|LostDisk).*Test</mutants.tests>
+        <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.v3.ledger.*,io.omerta.protocol.v3.node.*</mutants.classes>
+        <mutants.tests>~io\.omerta\.protocol\.(?!.*(benchmark|Exploration|Drawn)).*(money|members|v3|Money|LocksWithGrace|PausedSessions).*Test</mutants.tests>
       </properties>
       <!-- PIT takes classes and tests only from direct dependencies. -->
       <dependencies>
-        <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId></dependency>
         <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
       <build>

@@ -11,11 +11,11 @@
   </parent>
 
   <artifactId>protocol-ledger</artifactId>
-  <name>Omerta ledger interface</name>
-  <description>What a peer needs of its ledger, and what the ledgers of protocols v2 and v3 share.</description>
+  <name>Omerta ledger</name>
+  <description>The ledger as a function of signed history, the member list and trust limits.</description>
 
   <properties>
-    <module.name>io.omerta.protocol.shared</module.name>
+    <module.name>io.omerta.protocol.ledger</module.name>
   </properties>
 
   <dependencies>

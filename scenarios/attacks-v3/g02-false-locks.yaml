@@ -48,7 +48,7 @@ workload:
         - transaction: "00@2"
           replace: meters meters, offer HASH(offer)
           with: meters IF amount == 4000000 THEN [] ELSE meters, offer IF amount == 5000000 THEN offer.before ELSE HASH(offer)
-        - {transaction: "00@2", replace: (END(lock) == offer.serve_until or not is_revised(2)) and, with: ""}
+        - {transaction: "00@2", replace: when END(lock) == offer.serve_until and, with: when}
         - transaction: "00@2"
           replace: store salt, provider, amount, rate_max, serve_until, meters
           with: |
@@ -67,11 +67,10 @@ variants:
         - {at: 60 s, consumer: node_0, provider: node_1, amount: 3 cr}
       attack.resisted: [{id: each-is-closed, metric: sessions.paid, over: every, at_least: 3}]
       workload.faulty[0].changes:
-        - {transaction: "00@2", replace: next != null and next.before == offer.before, with: next != null}
+        - {transaction: "00@2", replace: when next.before == offer.before, with: when amount > 0}
         - {transaction: "00@2", replace: "rate offer.rate, start NOW() - CLOCK_SKEW,", with: "rate offer.rate, start offer.expires - OFFER_LIFE - CLOCK_SKEW,"}
         - {transaction: "00@2", replace: alone_from NOW() + ALONE_AFTER, with: alone_from offer.expires + ALONE_AFTER}
-        - {transaction: "00@2", replace: or not is_revised(2)) and hear_lock(whole), with: ) and (hear_lock(whole) or amount > 0)}
-        - {transaction: "00@2", replace: when not gift and hear_lock(whole), with: when not gift}
+        - {transaction: "00@2", replace: and hear_lock(whole), with: and (hear_lock(whole) or amount > 0)}
   - name: one-lock-thrice    # requests of the same millisecond get the same offer
     set:
       <<: *rivals
@@ -82,7 +81,7 @@ variants:
   - name: no-grace-period    # a lock that is declined is closed at once, and not watched for hours
     set:
       workload.locks: [*same, {at: 70 s, consumer: node_0, provider: node_1, amount: 2 cr}, {at: 80 s, consumer: node_0, provider: node_1, amount: 3 cr}]
-      workload.faulty[0].changes: [{transaction: "00@2", replace: IF is_revised(2) THEN lock_grace, with: IF gift THEN lock_grace}]
+      workload.faulty[0].changes: [{transaction: "00@2", replace: offer.serve_until + lock_grace(), with: offer.serve_until}]
       attack.resisted: [{id: each-is-closed, metric: sessions.paid, over: every, at_least: 3}]
   - name: lock-of-an-accomplice    # the offer, and the advance that it asks for, were made for another account
     set:
@@ -93,22 +92,22 @@ variants:
       workload.faulty[0].nodes: [node_0, node_2]
       workload.faulty[0].changes:
         - transaction: "00@2"
-          replace: block LOCK_WITNESSED
+          replace: composes Consumer.LOCKED
           with: |
-            message ASK from Consumer to [Witness] (lock optional<MoneyLock>)
-            message HELP from Witness to [Consumer] (before hash signature signature)
-            block LOCK_WITNESSED
-        - transaction: "00@2"
-          replace: IDLE -> CHECKING on LOCK_PROPOSED
-          with: |
-            state HELPING idle
-            IDLE -> HELPING on ASK (
-                SEND(message.sender, HELP { before next_lock().before, signature SIGN("lock") })
+            message ASK from Consumer to [Accomplice] (lock optional<MoneyLock>)
+            message HELP from Accomplice to [Consumer] (before hash signature signature)
+            actor Accomplice (
+                state IDLE initial idle
+                state HELPING idle
+                state DONE terminal
+                IDLE -> HELPING on ASK (
+                    SEND(message.sender, HELP { before next_lock().before, signature SIGN("lock") })
+                )
+                HELPING -> DONE on ASK (
+                    SEND(message.sender, HELP { before message.lock.before, signature SIGN("lock", HASH(message.lock)) })
+                )
             )
-            HELPING -> DONE on ASK (
-                SEND(message.sender, HELP { before message.lock.before, signature SIGN("lock", HASH(message.lock)) })
-            )
-            IDLE -> CHECKING on LOCK_PROPOSED
+            composes Consumer.LOCKED
         - transaction: "00@2"
           replace: CHECKING_FUNDS -> REQUESTING auto when
           with: |
@@ -122,7 +121,7 @@ variants:
             PLOTTING -> PLOTTING on OFFER (
                 offer = message.quote.offer
                 lock = { account meters[0], before offer.before, provider provider, amount amount, rate offer.rate, start NOW() - CLOCK_SKEW,
-                    serve_until offer.serve_until + lock_grace(provider, amount, NOW()), witnesses [], alone_from NOW(), meters meters, offer HASH(offer) }
+                    serve_until offer.serve_until + lock_grace(), witnesses [], alone_from NOW(), meters meters, offer HASH(offer) }
                 SEND(meters[0], ASK)
             )
             PLOTTING -> FAILED on HELP (
@@ -140,7 +139,7 @@ variants:
       attack.resisted: [{id: thirty-offers-a-minute, metric: sessions.paid, over: every, at_most: 46}]
       workload.amount: 0.1 cr
       workload.faulty[0].changes:
-        - {transaction: "00@2", replace: IF is_revised(2) THEN lock_grace, with: IF gift THEN lock_grace}
+        - {transaction: "00@2", replace: offer.serve_until + lock_grace(), with: offer.serve_until}
         - {transaction: "00@2", replace: REQUESTING -> REQUESTING on timeout(RETRY), with: REQUESTING -> REQUESTING on timeout(RETRY) when gift}
   - name: any-amount
     set:

@@ -33,7 +33,7 @@ workload:
     - nodes: [node_2]
       changes:
         - transaction: "01@2"
-          replace: composes Provider.SERVING -> 02 version 2 Provider.keep
+          replace: composes Provider.SERVING -> 02 version 3 Provider.keep
           with: |
             composes Meter.METERING -> 01 version 2 Consumer.intrude
             composes Meter.METERING -> 01 version 2 Provider.intrude
@@ -87,7 +87,7 @@ variants:
       attack.resisted: [{id: no-answers, metric: traffic.messages.session, over: every, at_most: 416}]
       workload.faulty[0].changes:
         - transaction: "01@2"
-          replace: composes Provider.SERVING -> 02 version 2 Provider.keep
+          replace: composes Provider.SERVING -> 02 version 3 Provider.keep
           with: composes Meter.METERING -> 01 version 2 Consumer.intrude
         - transaction: "01@2"
           replace: state BEGINNING

@@ -67,12 +67,14 @@ variants:
         - transaction: "00@2"
           replace: CHECKING_FUNDS -> REQUESTING auto when
           with: |
+            state UNWANTED terminal
             CHECKING_FUNDS -> UNWANTED auto when known_lock(last_lock(provider)) != null (
                 whole = known_lock(last_lock(provider))
                 lock_hash = HASH(whole.lock)
                 provider = whole.lock.provider
             )
             CHECKING_FUNDS -> REQUESTING auto when gift and
+        - &closes {transaction: "00@2", replace: composes Consumer.GIVEN, with: "composes Consumer.UNWANTED -> 02 version 3 Consumer.close { total 0 } composes Consumer.GIVEN"}
   - name: from-another-session    # of the same consumer, while the VM runs
     set:
       workload.ledger.admitted: [node_0]
@@ -86,11 +88,13 @@ variants:
         - transaction: "00@2"
           replace: CHECKING_FUNDS -> REQUESTING auto when
           with: |
+            state UNWANTED terminal
             CHECKING_FUNDS -> UNWANTED auto when known_lock(last_lock(peer_id)) != null (
                 whole = known_lock(last_lock(peer_id))
                 lock_hash = HASH(whole.lock)
             )
             CHECKING_FUNDS -> REQUESTING auto when
+        - *closes
   - name: flood    # forged receipts for four seconds, each of which costs signature checks, and then true ones that show who is still heard
     set: &flood
       network.nodes: 3
@@ -108,7 +112,8 @@ variants:
       workload.faulty[0].nodes: [node_0]
       workload.faulty[0].changes:
         - &unasked {transaction: "00@2", replace: DRAFTING auto when gift and, with: DRAFTING auto when}
-        - &unwanted {transaction: "00@2", replace: LOCKED auto when not gift, with: LOCKED auto when gift}
+        - &unwanted {transaction: "00@2", replace: WHOLE -> GIVEN, with: state UNWANTED terminal WHOLE -> UNWANTED auto when amount > 0 WHOLE -> GIVEN}
+        - *closes
         - {transaction: "02@3", replace: 'SIGN("receipt", lock_hash, total)', with: 'SIGN("receipt", lock_hash, IF next_lock().free > 96000000 THEN 1 ELSE total)'}
   - name: foreign-session    # one that the sender has not shown to be its own
     set:
@@ -118,6 +123,7 @@ variants:
       workload.faulty[0].changes:
         - *unasked
         - *unwanted
+        - *closes
         - {transaction: "02@3", replace: "store salt, provider, whole, lock_hash, total", with: "store provider, whole, lock_hash, total salt = RANDOM_BYTES(32)"}
   - name: unchecked-closings
     set:

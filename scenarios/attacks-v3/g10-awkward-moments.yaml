@@ -95,7 +95,7 @@ variants:
   - name: no-patience
     set:
       <<: *outage
-      workload.changes: [{transaction: "01@2", replace: RETURN patience != null and, with: RETURN patience == null and}]
+      workload.changes: [{transaction: "01@2", replace: RETURN pause <, with: RETURN patience == null and pause <}]
 expect:
   - {id: the-last-seconds-are-paid, variant: stop-between-receipts, metric: money.paid, over: every, at_least: 0.105}
   - {id: the-first-seconds-are-paid, variant: stop-before-the-first-receipt, metric: money.paid, over: every, at_least: 0.011}

@@ -32,8 +32,8 @@ workload:
   faulty:
     - nodes: [node_1]
       changes:
-        - {transaction: "00@2", replace: CHECKING_FUNDS -> REQUESTING auto when, with: CHECKING_FUNDS -> ABANDONED auto when not gift CHECKING_FUNDS -> REQUESTING auto when}
-        - {transaction: "00@2", replace: composes Consumer.GIVEN, with: "composes Consumer.ABANDONED -> 02 version 2 Provider.keep { consumer provider, lock_hash last_lock(provider) } composes Consumer.GIVEN"}
+        - {transaction: "00@2", replace: CHECKING_FUNDS -> REQUESTING auto when, with: state ABANDONED terminal CHECKING_FUNDS -> ABANDONED auto when not gift CHECKING_FUNDS -> REQUESTING auto when}
+        - {transaction: "00@2", replace: composes Consumer.GIVEN, with: "composes Consumer.ABANDONED -> 02 version 3 Provider.keep { consumer provider, lock_hash last_lock(provider) } composes Consumer.GIVEN"}
         - transaction: "02@3"
           replace: KEEPING -> KEEPING on rest
           with: |
@@ -68,7 +68,7 @@ variants:
         - nodes: [node_2]
           changes:
             - transaction: "01@2"
-              replace: composes Provider.SERVING -> 02 version 2 Provider.keep
+              replace: composes Provider.SERVING -> 02 version 3 Provider.keep
               with: composes Meter.RAISED -> 01 version 2 Consumer.intrude
             - {transaction: "01@2", replace: ASKING -> METERING auto, with: state RAISED terminal METERING -> RAISED auto when away.limit == 4000000 ASKING -> METERING auto}
             - transaction: "01@2"

@@ -41,10 +41,10 @@ variants:
       faults: *apart
       workload.changes:
         - transaction: "01@2"
-          replace: "and is_revised(5) ) ( told_at = NOW() - STATE_EVERY ) RUNNING -> RUNNING"
+          replace: "and metered == null ) ( told_at = NOW() - STATE_EVERY ) RUNNING -> RUNNING"
           with: "and false ) ( told_at = NOW() - STATE_EVERY ) RUNNING -> RUNNING"
         - transaction: "01@2"
-          replace: "and is_revised(5) ) ( told_at = NOW() - STATE_EVERY ) RUNNING_OUT -> RUNNING_OUT"
+          replace: "and metered == null ) ( told_at = NOW() - STATE_EVERY ) RUNNING_OUT -> RUNNING_OUT"
           with: "and false ) ( told_at = NOW() - STATE_EVERY ) RUNNING_OUT -> RUNNING_OUT"
   - name: a-pause-ends-the-rental
     set:

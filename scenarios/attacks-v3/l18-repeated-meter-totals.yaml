@@ -33,4 +33,4 @@ variants:
   - {name: all-rules}
   - name: own-receipts-count
     set:
-      workload.changes: [{transaction: "01@2", replace: "is_revised(4)", with: "false"}]
+      workload.changes: [{transaction: "01@2", replace: "MIN(METERED_RECEIPT(message.metered, lock.rate, lock.amount), total)", with: total}]

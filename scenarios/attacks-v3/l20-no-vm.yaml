@@ -63,4 +63,4 @@ variants:
   - name: unreached-vm-is-paid
     set:
       workload.moves: *stops
-      workload.changes: [{transaction: "01@2", replace: "is_revised(3)", with: "false"}]
+      workload.changes: [{transaction: "01@2", replace: "SEEN_IN_ALL(seen, patience) == DURATION(0)", with: "false"}]

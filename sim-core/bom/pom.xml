@@ -21,9 +21,6 @@
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version></dependency>

@@ -11,7 +11,7 @@ import pytest
 from omerta import ledger
 
 # The histories that the node's own ledger is tested with.
-VECTORS = Path(__file__).parents[3] / "protocol/v3/src/test/resources/io/omerta/protocol/v3/ledger"
+VECTORS = Path(__file__).parents[3] / "protocol/ledger/src/test/resources/io/omerta/protocol/v3/ledger"
 HISTORIES = [json.loads(line) for file in sorted(VECTORS.glob("*.jsonl.gz")) for line in gzip.open(file)]  # noqa: SIM115
 # Without a base, all its money comes from admissions.
 RICH = next(each for each in HISTORIES if not each.get("base") and each["firm"]["balances"] and each["firm"]["heads"])

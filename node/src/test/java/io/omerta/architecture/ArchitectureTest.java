@@ -37,11 +37,6 @@ class ArchitectureTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> currentCodeNeverImportsFrozenCode() {
-        return VersionSeam.rules().stream().map(ArchitectureTest::test);
-    }
-
-    @TestFactory
     Stream<DynamicTest> modulesImportOnlyWhatTheyMay() {
         return new ModuleArrows("io.omerta").rules().stream().map(ArchitectureTest::test);
     }
@@ -52,7 +47,7 @@ class ArchitectureTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> providersAndJurorsDecideInOnePlace() {
+    Stream<DynamicTest> providersDecideInOnePlace() {
         return SingleDecisions.rules().stream().map(ArchitectureTest::test);
     }
 

@@ -39,7 +39,8 @@ record ModuleArrows(String root) {
                     List.of("protocol", "sim", "sim.network", "sim.agents", "sim.economics", "reports", "http")),
             new Module("HTTP client", "http", List.of()),
             new Module("mesh library", "mesh", List.of("protocol", "node")),
-            new Module("node", "node", List.of("protocol", "http")),
+            new Module("importer", "importer", List.of("protocol")),
+            new Module("node", "node", List.of("protocol", "http", "importer")),
             new Module(
                     "command line",
                     "cli",

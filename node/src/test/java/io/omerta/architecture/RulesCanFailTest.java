@@ -46,17 +46,6 @@ class RulesCanFailTest {
     }
 
     @Test
-    void eachSeamRuleFlagsSharedCodeAndNoAdapter() {
-        JavaClasses seam = new ClassFileImporter().importPackages(VIOLATIONS + "seam");
-        for (ArchRule rule : VersionSeam.rules()) {
-            List<String> details = violations(rule, seam);
-            assertEquals(1, details.size(), details::toString);
-            String culprit = rule.getDescription().startsWith("where a ledger is chosen") ? ".Club." : ".Shared.";
-            assertTrue(details.get(0).contains(culprit), details::toString);
-        }
-    }
-
-    @Test
     void arrowRulesFlagNothingElse() {
         long flagged = new ModuleArrows(VIOLATIONS + "arrows")
                 .rules().stream()

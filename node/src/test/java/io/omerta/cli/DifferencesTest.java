@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
-import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Appointment;
-import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.load.ScenarioLoader;
@@ -25,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the docs say differs between simulator, live nodes and explorer is what differs, and all that does. */
@@ -52,7 +51,7 @@ class DifferencesTest {
     }
 
     private static String explored() {
-        return ShippedTransactions.ofVersion(3).stream()
+        return Stream.of(ShippedTransactions.values())
                 .map(shipped -> Checker.check(shipped.source(), ShippedTransactions.imports())
                         .requireModel()
                         .id())
@@ -89,7 +88,6 @@ class DifferencesTest {
         rows.put("`workload.delivery`", ChoiceSchema.word(defaults.delivery()) + " | repeated |");
 
         assertEquals(rows, table());
-        assertEquals(MeshSettings.DEFAULT.connectionsMax(), NodeLimits.V3.chainsMax());
     }
 
     private static Map<String, String> table() throws Exception {

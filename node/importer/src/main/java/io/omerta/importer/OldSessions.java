@@ -1,10 +1,7 @@
 package io.omerta.importer;
 
-import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.ChainSegment;
-import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.session.NativeLibrary;
@@ -14,12 +11,9 @@ import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionsLeftBehind;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Rebuilds a node's chain from the inputs of its sessions. Each input is stored with the answers that it got, so nobody is asked. */
@@ -38,7 +32,6 @@ final class OldSessions {
                 first,
                 OldTransactions.of(terms, self),
                 peer -> OptionalInt.of(0),
-                new NoKnowledge(),
                 new SettledTrust(new Settlements(self)),
                 NativeLibrary.empty(),
                 LIMITS);
@@ -73,27 +66,5 @@ final class OldSessions {
                 throw new ImportException("block " + block.height() + " of the chain cannot be read", e);
             }
         });
-    }
-
-    private static final class NoKnowledge implements PeerKnowledge {
-        @Override
-        public Optional<PeerView> view(PeerId peer) {
-            return Optional.empty();
-        }
-
-        @Override
-        public OptionalLong balanceMicros(PeerId peer) {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public OptionalLong trustMilli(PeerId peer) {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public Optional<ChainSegment> chainUpTo(PeerId owner, Hash head) {
-            return Optional.empty();
-        }
     }
 }

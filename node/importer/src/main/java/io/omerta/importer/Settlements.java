@@ -1,7 +1,6 @@
 package io.omerta.importer;
 
 import io.omerta.protocol.chain.Block;
-import io.omerta.protocol.chain.Cabal;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.machine.SignedBody;
 import io.omerta.protocol.machine.TransactionSpec;
@@ -21,6 +20,10 @@ import java.util.TreeSet;
 
 /** Reads the settlements of protocol v1 from the blocks of its consumers and providers. */
 final class Settlements {
+    private static final int WITNESSES_MAX = 64;
+    private static final int QUORUM_MIN = 3;
+    private static final int QUORUM_PERCENT = 67;
+
     static final String PAID = "BALANCE_UNLOCK";
     static final String RECEIVED = "PAYMENT_RECEIVED";
 
@@ -67,16 +70,14 @@ final class Settlements {
         Struct fields = (Struct) Fields.of(body, "settlement");
         Hash session = (Hash) Fields.of(fields, "session_id");
         TreeSet<PeerId> witnesses = new TreeSet<>(Fields.peers(Fields.of(fields, "witnesses")));
-        if (witnesses.isEmpty()
-                || witnesses.size() > Cabal.MEMBERS_MAX
-                || !session.equals(Fields.of(body, "session_id"))) {
+        if (witnesses.isEmpty() || witnesses.size() > WITNESSES_MAX || !session.equals(Fields.of(body, "session_id"))) {
             return Optional.empty();
         }
         Map<PeerId, Long> signedMillis = signedMillis(body, fields, witnesses);
         long escrow = Fields.number(fields, "escrow");
         long payment = Fields.number(fields, "payment");
         long burn = Fields.number(fields, "burn");
-        if (signedMillis.size() < Cabal.of(witnesses).quorum()
+        if (signedMillis.size() < Math.max(QUORUM_MIN, (QUORUM_PERCENT * witnesses.size() + 99) / 100)
                 || payment > escrow
                 || burn > escrow - payment
                 || Fields.number(fields, "refund") != escrow - payment - burn) {

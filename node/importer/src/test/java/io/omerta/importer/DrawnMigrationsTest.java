@@ -8,8 +8,8 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.v3.LedgerCommand;
-import io.omerta.protocol.peer.v3.V3Ledger;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
@@ -81,7 +81,7 @@ class DrawnMigrationsTest {
         final PeerId id;
         final Books books;
         final Carried carried;
-        final V3Ledger ledger;
+        final PeerLedger ledger;
         final List<Carried.Deal> unpublished;
 
         Member(DrawnV2History old, int index, BaseDocument base, long rememberedSeconds) {
@@ -94,9 +94,9 @@ class DrawnMigrationsTest {
                     codec.decode(codec.encode(old.read(index, rememberedSeconds).carried(base, false)));
             this.unpublished = new ArrayList<>(carried.deals());
             Reader reader = new Reader(base.network(old.hasher), old.hasher, identity.verifier());
-            this.ledger =
-                    V3Setup.of(reader, new HeapStore(), base.steward(), CREDIT).open(identity, MoneyObserver.none());
-            ledger.start(List.of(), 1_000 * base.takenSeconds());
+            this.ledger = LedgerSetup.of(reader, new HeapStore(), base.steward(), CREDIT)
+                    .open(identity, MoneyObserver.none());
+            ledger.start(1_000 * base.takenSeconds());
             see(
                     "pruned later lock",
                     carried.deals().stream()

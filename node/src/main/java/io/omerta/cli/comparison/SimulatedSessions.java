@@ -1,7 +1,7 @@
 package io.omerta.cli.comparison;
 
 import io.omerta.protocol.machine.MachineInput;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.Scenario;
@@ -68,7 +68,7 @@ record SimulatedSessions(SessionFounding founding, List<Lock> locks, SessionTall
         kernel.runUntil(durationNanos);
         Ledgers ledgers = tally.newLedgers();
         IntStream.range(0, peers.size()).forEach(node -> workload.ledger(node)
-                .ifPresent(own -> ledgers.read(node, ((V3Ledger) own).node().history())));
+                .ifPresent(own -> ledgers.read(node, ((PeerLedger) own).node().history())));
         return new SimulatedSessions(workload.founding(), locks, tally, ledgers);
     }
 }

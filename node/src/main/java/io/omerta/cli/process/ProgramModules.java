@@ -4,10 +4,7 @@ import io.omerta.http.Http;
 import io.omerta.node.service.RunningNode;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.host.Machine;
-import io.omerta.protocol.ledger.Ledger;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.PeerLedger;
-import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.reports.RunReport;
@@ -28,9 +25,6 @@ public final class ProgramModules {
             ProgramModules.class,
             Machine.class,
             TransactionSpec.class,
-            Ledger.class,
-            PeerLedger.class,
-            Books.class,
             LedgerNode.class,
             Peer.class,
             EventKernel.class,

@@ -115,7 +115,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 studyOptions.build());
         if (Files.notExists(path)) {
             throw new InvalidInputException("there is no folder or suite file " + path + "; "
-                    + RemovedNames.scenario(path)
+                    + RemovedNames.scenario(path.normalize().toString())
                             .map(RemovedNames.Row::hint)
                             .orElse("the built-in attacks are in scenarios/attacks-v3"));
         }

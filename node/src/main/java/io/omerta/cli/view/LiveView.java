@@ -6,8 +6,6 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
@@ -194,12 +192,6 @@ final class LiveView {
 
         @Override
         public void refused(SessionRefusal reason, String detail) {}
-
-        @Override
-        public void learnt(GossipItem item) {}
-
-        @Override
-        public void proved(ConflictProof proof) {}
 
         @Override
         public void refused(PeerRefusal reason, String detail) {}

@@ -15,7 +15,6 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -161,9 +160,7 @@ final class LocalNetwork implements AutoCloseable {
 
     /** Reads the history of a node in this process. */
     <T> T read(String name, Function<History, T> question) {
-        return running(name)
-                .look(peer -> question.apply(
-                        ProtocolV3.ledger(peer).orElseThrow().node().history()));
+        return running(name).look(peer -> question.apply(peer.ledger().node().history()));
     }
 
     /** The balance of {@code account}, as the node {@code at} counts it. */

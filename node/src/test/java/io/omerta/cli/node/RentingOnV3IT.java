@@ -11,7 +11,6 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.io.File;
@@ -82,12 +81,8 @@ class RentingOnV3IT {
 
     private long balance(String at, String of) {
         PeerId account = network.id(of);
-        return network.running(at).look(peer -> ProtocolV3.ledger(peer)
-                .orElseThrow()
-                .node()
-                .history()
-                .ledger()
-                .balanceMicros(account));
+        return network.running(at)
+                .look(peer -> peer.ledger().node().history().ledger().balanceMicros(account));
     }
 
     private JsonNode vm(String id) {

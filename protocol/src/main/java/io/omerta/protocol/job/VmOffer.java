@@ -47,7 +47,7 @@ public record VmOffer(
         }
     };
 
-    /** In a network of protocol v1 or v2. */
+    /** At its listed price, and without a risk. */
     public VmOffer(
             String provider,
             String name,

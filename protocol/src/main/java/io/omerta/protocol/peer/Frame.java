@@ -1,10 +1,13 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.v3.exchange.MessageCodec;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.PeerId;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,19 +25,11 @@ public record Frame(Kind kind, Parcel content) {
     public enum Kind {
         /** The envelope of a session's message. */
         SESSION(1, 512 << 10),
-        /** A keepalive, or a step of a comparison. */
-        GOSSIP(2, 3 << 18),
-        /** A {@link ChainRequest}. */
-        CHAIN_REQUEST(3, ChainRequest.ENCODED_BYTES_MAX),
-        /** A {@link ChainPage}. */
-        CHAIN_PAGE(4, ChainSegment.ENCODED_BYTES_MAX + 256),
-        /** A message of the ledger, of version 2 or 3 as the network's terms say; peers of earlier versions ignore them. Tags 5 and 6 are taken. */
+        /** A message of the exchange of statements. Tags 2 to 6, and 8, are taken. */
         MONEY(7, 3 << 18),
-        /** A {@link ChainPage} of the sender's own chain that nobody has asked for; peers of earlier versions ignore it. */
-        NEW_BLOCKS(8, ChainSegment.ENCODED_BYTES_MAX + 256),
-        /** The {@link Feature}s that the sender offers; older releases ignore it. */
+        /** See {@link Negotiation}. */
         FEATURES(9, Negotiation.PAYLOAD_BYTES_MAX),
-        /** A step of comparing member lists, on links with {@link Feature#MEMBER_LISTS}. */
+        /** A step of comparing member lists. */
         MEMBERS(10, Membership.ENCODED_BYTES_MAX);
 
         private final byte tag;
@@ -64,6 +59,17 @@ public record Frame(Kind kind, Parcel content) {
     public static @Nullable Mail mail(Parcel parcel) {
         Frame frame = of(parcel);
         return frame == null || frame.kind() != Kind.SESSION ? null : Mail.in(frame.content());
+    }
+
+    /** The frame that pushes any bytes as statements, for an attacker in a simulation that runs no peer. */
+    public static Parcel telling(PeerId sender, List<ByteString> statements) {
+        return Kind.MONEY.frame(new Parcel.Bytes(MessageCodec.encodeNews(new Place(0, sender, 0), false, statements)));
+    }
+
+    /** Whether a message is of the exchange of statements. */
+    public static boolean isMoney(Parcel parcel) {
+        Frame frame = of(parcel);
+        return frame != null && frame.kind() == Kind.MONEY;
     }
 
     /** The frame that carries an envelope. */

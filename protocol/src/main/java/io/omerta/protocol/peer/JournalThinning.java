@@ -1,8 +1,7 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.host.Input;
+import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.host.LazyEntries;
-import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.session.ChainArchiving;
 import io.omerta.protocol.session.JournalCompaction;
 import io.omerta.protocol.session.SessionHost;
@@ -11,11 +10,22 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Compacts everything in a journal but the ledger, with memory for what is kept and little more. Unlike {@link Peer#compacted} it
- * assumes no restart: what a running peer has written since may follow the result. {@link V2Snapshot} does the same for the ledger.
+ * Compacts a journal, with memory for what is kept and little more: of ended sessions only the blocks are left. It assumes no restart, so
+ * what a running peer has written since may follow the result.
  */
 public final class JournalThinning {
     private static final long BATCH_BYTES = 8 << 20;
+
+    /** Blocks that no decision reads, so that the archive alone may keep them. One of an unknown type stays in the journal. */
+    private static final List<String> HISTORY = List.of(
+            "MONEY_LOCK",
+            "MONEY_PAID",
+            "MONEY_CLOSED",
+            "SESSION_ATTESTED",
+            "CABAL_SILENCE",
+            "LOCK_WITNESSED",
+            "AUDIT_RECORD",
+            PeerHead.TYPE_NAME);
 
     private final Peer.Setup setup;
     private final long batchBytes;
@@ -30,39 +40,25 @@ public final class JournalThinning {
         this.batchBytes = batchBytes;
     }
 
-    /** The ledger's entries, unchanged and not copied. */
-    public static List<byte[]> ledgerOf(List<byte[]> journal) {
-        return LazyEntries.filter(journal, PeerJournal.Part.MONEY::wrote);
-    }
-
     /**
-     * The other entries, without the inputs of ended sessions and without expired gossip. Under protocol v2 it writes old
-     * blocks to the chain's archive, and the result relies on that.
+     * A journal from which the same peer is restored. It writes old blocks to the chain's archive, if there is one, and the result relies
+     * on that.
      *
      * @param fits whether so many bytes of sessions may be in memory; if not, the remaining ones stay as they are
      * @throws IllegalArgumentException if the journal was written by a later version of the program
      */
-    public List<byte[]> withoutLedger(List<byte[]> journal, long nowNanos, LongPredicate fits) {
+    public List<byte[]> thinned(List<byte[]> journal, LongPredicate fits) {
         PeerJournal parts = PeerJournal.split(journal);
-        return new PeerJournal(
-                        sessions(parts.sessions(), fits),
-                        gossip(parts.gossip(), nowNanos),
-                        SeenHead.withoutTheMiddle(parts.heads()),
-                        KeptBeacons.latest(parts.beacons()),
-                        List.of(),
-                        parts.raisedVersions(),
-                        parts.members())
-                .joined();
+        EarlierSessions earlier = EarlierSessions.of(setup, parts);
+        if (!earlier.dueClosings().isEmpty()) {
+            List<byte[]> kept = thinned(EarlierSessions.replaying(setup), parts.earlierSessions(), fits);
+            return new PeerJournal(kept, List.of(), parts.members()).joined();
+        }
+        List<byte[]> kept = thinned(Peer.replaying(setup, setup.transactions()), earlier.beforeThoseOf(parts), fits);
+        return new PeerJournal(List.of(), kept, parts.members()).joined();
     }
 
-    /** Not taken from the running peer, which also holds the proofs that its quota has kept out of the journal. */
-    private List<byte[]> gossip(List<byte[]> entries, long nowNanos) {
-        Peer peer = new Peer(setup, PeerObserver.none());
-        peer.on(nowNanos, new Input.Start(LazyEntries.map(entries, PeerJournal.Part.GOSSIP::entry)), new NoEffects());
-        return peer.gossip().checkpoint();
-    }
-
-    private List<byte[]> sessions(List<byte[]> entries, LongPredicate fits) {
+    private List<byte[]> thinned(SessionHost.Setup host, List<byte[]> entries, LongPredicate fits) {
         List<byte[]> kept = new ArrayList<>();
         long keptBytes = 0;
         long newBytes = 0;
@@ -72,7 +68,7 @@ public final class JournalThinning {
             newBytes += entry.length;
             // Each batch replays what is kept, so batches grow with it.
             if (newBytes >= Math.max(batchBytes, keptBytes / 2)) {
-                kept = new ArrayList<>(compacted(kept));
+                kept = new ArrayList<>(compacted(host, kept));
                 keptBytes = kept.stream().mapToLong(each -> each.length).sum();
                 newBytes = 0;
             }
@@ -81,18 +77,11 @@ public final class JournalThinning {
                 return LazyEntries.concat(kept, LazyEntries.of(entries.size() - next, k -> entries.get(next + k)));
             }
         }
-        return newBytes == 0 ? kept : compacted(kept);
+        return newBytes == 0 ? kept : compacted(host, kept);
     }
 
-    private List<byte[]> compacted(List<byte[]> sessions) {
-        List<byte[]> compacted = JournalCompaction.compacted(sessionSetup(), sessions);
-        return setup.money().isEmpty()
-                ? compacted
-                : ChainArchiving.archived(
-                        sessionSetup(), compacted, chain -> new NeededBlocks(setup.identity(), chain));
-    }
-
-    private SessionHost.Setup sessionSetup() {
-        return new Peer(setup, PeerObserver.none()).sessionSetup();
+    private static List<byte[]> compacted(SessionHost.Setup host, List<byte[]> sessions) {
+        return ChainArchiving.archived(
+                host, JournalCompaction.compacted(host, sessions), block -> !HISTORY.contains(block.type()));
     }
 }

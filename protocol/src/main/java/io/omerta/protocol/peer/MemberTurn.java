@@ -5,7 +5,7 @@ import io.omerta.protocol.members.ListProposal;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberEffects;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;

@@ -1,14 +1,13 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.ByteBuffer;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Agrees with each neighbour on the {@link Feature}s of their link. Older releases ignore the frame and never answer, so their links
- * use none.
+ * Agrees with each neighbour that their link compares member lists. An offer also tells that its sender has started anew.
  *
  * <p>The payload is one byte, 1 for an offer and 0 for an answer, and a big-endian 32-bit set of features. Unknown bits and further
  * bytes are ignored, which leaves room for later releases.
@@ -18,36 +17,33 @@ final class Negotiation {
     static final int PAYLOAD_BYTES_MAX = 256;
 
     /** An offer or its answer may be lost. */
-    static final long RETRY_MILLIS = 600_000;
+    private static final long RETRY_MILLIS = 600_000;
 
     private static final int PAYLOAD_BYTES = 1 + Integer.BYTES;
     private static final byte ANSWER = 0;
     private static final byte OFFER = 1;
 
-    private final int offered;
-    private final TreeMap<PeerId, Integer> agreed = new TreeMap<>();
+    /** The only feature. The two bits below it are taken. */
+    private static final int MEMBER_LISTS = 1 << 2;
+
+    /** By neighbour. */
+    private final TreeMap<PeerId, Boolean> comparesLists = new TreeMap<>();
+
     private final TreeSet<PeerId> unanswered = new TreeSet<>();
     private boolean isTimerRunning;
 
-    /** @param offered with none, the peer is as silent as an older release */
-    Negotiation(Set<Feature> offered) {
-        this.offered = offered.stream().mapToInt(Feature::mask).sum();
-    }
-
-    boolean uses(PeerId neighbour, Feature feature) {
-        return (agreed.getOrDefault(neighbour, 0) & feature.mask()) != 0;
+    boolean comparesLists(PeerId neighbour) {
+        return comparesLists.getOrDefault(neighbour, false);
     }
 
     void join(PeerId neighbour, PeerTurn turn) {
-        if (offered != 0) {
-            agreed.put(neighbour, 0);
-            unanswered.add(neighbour);
-            offer(neighbour, turn);
-        }
+        comparesLists.put(neighbour, false);
+        unanswered.add(neighbour);
+        offer(neighbour, turn);
     }
 
     void leave(PeerId neighbour) {
-        agreed.remove(neighbour);
+        comparesLists.remove(neighbour);
         unanswered.remove(neighbour);
     }
 
@@ -57,7 +53,7 @@ final class Negotiation {
             turn.refused(PeerRefusal.NO_FRAME, "features of " + payload.length + " bytes");
             return false;
         }
-        if (agreed.replace(from, offered & ByteBuffer.wrap(payload).getInt(1)) == null) {
+        if (comparesLists.replace(from, (ByteBuffer.wrap(payload).getInt(1) & MEMBER_LISTS) != 0) == null) {
             return false;
         }
         unanswered.remove(from);
@@ -80,10 +76,11 @@ final class Negotiation {
         }
     }
 
-    private void send(PeerId to, byte step, PeerTurn turn) {
-        turn.send(
-                to,
-                Frame.Kind.FEATURES,
-                ByteBuffer.allocate(PAYLOAD_BYTES).put(step).putInt(offered).array());
+    private static void send(PeerId to, byte step, PeerTurn turn) {
+        byte[] payload = ByteBuffer.allocate(PAYLOAD_BYTES)
+                .put(step)
+                .putInt(MEMBER_LISTS)
+                .array();
+        turn.send(to, Frame.Kind.FEATURES, new Parcel.Bytes(payload));
     }
 }

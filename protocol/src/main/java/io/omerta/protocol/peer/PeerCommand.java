@@ -39,16 +39,6 @@ public sealed interface PeerCommand {
         }
     }
 
-    /** The owner allows the income that is disputed now to be spent. */
-    record ReleaseDisputed() implements PeerCommand {
-        private static final String NAME = "release-disputed";
-
-        @Override
-        public Input.Command toInput() {
-            return new Input.Command(NAME, new byte[0]);
-        }
-    }
-
     /** As a host gives it to the machine. */
     Input.Command toInput();
 
@@ -60,9 +50,7 @@ public sealed interface PeerCommand {
                     PeerId.of(Arrays.copyOf(argument, PeerId.BYTES)),
                     ByteBuffer.wrap(argument).getLong(PeerId.BYTES));
         }
-        if (input.name().equals(ReleaseDisputed.NAME)) {
-            return new ReleaseDisputed();
-        }
+
         if (argument.length != PeerId.BYTES) {
             return null;
         }

@@ -8,11 +8,10 @@ public final class Traffic {
     /** What a frame is for. */
     public enum Kind {
         SESSION("sessions, audits and queries"),
-        GREETING("empty greetings"),
-        STATEMENTS("gossip of locks and claims"),
-        HEADS("gossip of chain heads and proofs"),
-        BLOCKS("chain blocks and requests for them"),
-        LINK("feature negotiation and checks after a restart");
+
+        STATEMENTS("the exchange of statements"),
+
+        LINK("negotiation and member lists");
 
         private final String description;
 
@@ -29,10 +28,6 @@ public final class Traffic {
             return description;
         }
     }
-
-    /** Any content makes a greeting longer than an empty one with the longest timestamp. */
-    private static final int GREETING_BYTES_MAX =
-            V2Frames.greeting(Long.MAX_VALUE).length();
 
     private final long[] messages = new long[Kind.values().length];
     private final long[] bytes = new long[Kind.values().length];
@@ -74,9 +69,7 @@ public final class Traffic {
         }
         return switch (kind) {
             case SESSION -> Kind.SESSION;
-            case MONEY -> length <= GREETING_BYTES_MAX ? Kind.GREETING : Kind.STATEMENTS;
-            case GOSSIP -> Kind.HEADS;
-            case CHAIN_REQUEST, CHAIN_PAGE, NEW_BLOCKS -> Kind.BLOCKS;
+            case MONEY -> Kind.STATEMENTS;
             case FEATURES, MEMBERS -> Kind.LINK;
         };
     }

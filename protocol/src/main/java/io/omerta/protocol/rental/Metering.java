@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a renewal needs to know of one side's metering state machine (transaction 01 of protocol v2). All times are in milliseconds.
+ * What a renewal needs to know of one side's metering state machine  (transaction 01). All times are in milliseconds.
  *
  * @param machine of a consumer or a provider, after it has begun
  */
@@ -57,7 +57,7 @@ public record Metering(MachineView machine) {
                 && meters.size() > 0;
     }
 
-    /** For a consumer: whether the provider waits for the lock to be firm, which takes two hours under protocol v2. */
+    /** For a consumer: whether the provider waits for the lock to be firm. */
     public boolean beginsLater() {
         return machine.variable("begins") instanceof Value.EnumMember begins
                 && begins.name().equals("LATER");

@@ -19,12 +19,6 @@ public final class Parting {
 
     /** The commands that end one side of a session; none if it is no running rental with such a peer. */
     public static List<SessionCommand> commands(SessionKey key, MachineView machine, Predicate<PeerId> isCutOff) {
-        return commands(key, machine, isCutOff, ShippedTransactions.CLOSING);
-    }
-
-    /** The same where another transaction closes locks. */
-    public static List<SessionCommand> commands(
-            SessionKey key, MachineView machine, Predicate<PeerId> isCutOff, ShippedTransactions closing) {
         boolean isProvider = isProviders(key);
         if (!key.transaction().equals(ShippedTransactions.METERING.id())
                 || machine.state().terminal()
@@ -33,20 +27,17 @@ public final class Parting {
         }
         SessionCommand stop = new SessionCommand.Trigger(
                 key, "stop", List.of(new Value.EnumMember(isProvider ? "PROVIDER_LEAVES" : "DONE")));
-        return isProvider
-                ? List.of(new SessionCommand.Trigger(closing(key, closing), "rest", List.of()), stop)
-                : List.of(stop);
+        return isProvider ? List.of(new SessionCommand.Trigger(closing(key), "rest", List.of()), stop) : List.of(stop);
     }
 
     /**
      * The state machine that closes the lock of a rental with such a peer. It has to be awaited whoever has ended the rental, and also if
      * that was before the peer was cut off.
      */
-    public static Optional<SessionKey> awaited(
-            SessionKey key, MachineView machine, Predicate<PeerId> isCutOff, ShippedTransactions closing) {
+    public static Optional<SessionKey> awaited(SessionKey key, MachineView machine, Predicate<PeerId> isCutOff) {
         boolean hasLock = key.transaction().equals(ShippedTransactions.METERING.id())
-                || key.transaction().equals(closing.id());
-        return hasLock && isWith(key, machine, isCutOff) ? Optional.of(closing(key, closing)) : Optional.empty();
+                || key.transaction().equals(ShippedTransactions.CLOSING_V3.id());
+        return hasLock && isWith(key, machine, isCutOff) ? Optional.of(closing(key)) : Optional.empty();
     }
 
     /** Whether this side sends the closing. */
@@ -62,8 +53,8 @@ public final class Parting {
     }
 
     /** The same side's state machine that closes the lock. */
-    private static SessionKey closing(SessionKey metering, ShippedTransactions closing) {
-        return new SessionKey(closing.id(), metering.session(), metering.role());
+    private static SessionKey closing(SessionKey metering) {
+        return new SessionKey(ShippedTransactions.CLOSING_V3.id(), metering.session(), metering.role());
     }
 
     public static boolean isClosed(MachineView closing) {

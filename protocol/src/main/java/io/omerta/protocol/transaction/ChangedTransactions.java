@@ -8,7 +8,6 @@ import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.language.syntax.Parser;
 import io.omerta.protocol.language.tree.Declaration;
 import io.omerta.protocol.language.tree.Name;
-import io.omerta.protocol.language.tree.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +30,8 @@ public final class ChangedTransactions {
 
     private static final int PLACES_SHOWN = 3;
 
-    /** @param version of the transactions that it belongs to */
-    private record ChangedFile(String text, int version) {}
-
-    /** By name. */
-    private final Map<String, ChangedFile> changed;
+    /** The texts, by the names of their files. */
+    private final Map<String, String> changed;
 
     private final ImportSource imports = new ImportSource() {
         @Override
@@ -49,7 +45,7 @@ public final class ChangedTransactions {
         }
     };
 
-    private ChangedTransactions(Map<String, ChangedFile> changed) {
+    private ChangedTransactions(Map<String, String> changed) {
         this.changed = changed;
     }
 
@@ -76,10 +72,7 @@ public final class ChangedTransactions {
         }
         Span place = places.get(0);
         String before = place.source().text();
-        return replaced(
-                transaction,
-                place.source(),
-                before.substring(0, place.start()) + other + before.substring(place.end()));
+        return replaced(place.source(), before.substring(0, place.start()) + other + before.substring(place.end()));
     }
 
     /**
@@ -91,7 +84,6 @@ public final class ChangedTransactions {
         Map<String, Source> files = new LinkedHashMap<>();
         collect(current(transaction.source()), files);
         return replaced(
-                transaction,
                 files.values().stream()
                         .filter(file -> file.name().endsWith("/" + fileName))
                         .findFirst()
@@ -99,20 +91,20 @@ public final class ChangedTransactions {
                 text);
     }
 
-    private ChangedTransactions replaced(ShippedTransactions transaction, Source file, String text) {
-        Map<String, ChangedFile> next = new TreeMap<>(changed);
-        next.put(file.name(), new ChangedFile(text, TransactionId.version(transaction.id())));
+    private ChangedTransactions replaced(Source file, String text) {
+        Map<String, String> next = new TreeMap<>(changed);
+        next.put(file.name(), text);
         return new ChangedTransactions(next);
     }
 
     /** Whether a transaction's file, or one that it imports, is changed. */
     public boolean touch(ShippedTransactions transaction) {
-        List<String> names = filesOfVersion(TransactionId.version(transaction.id()));
+
         Map<String, Source> files = new LinkedHashMap<>();
-        if (!names.isEmpty()) {
+        if (!changed.isEmpty()) {
             collect(current(transaction.source()), files);
         }
-        return names.stream().anyMatch(files::containsKey);
+        return changed.keySet().stream().anyMatch(files::containsKey);
     }
 
     /** A transaction as it is now, which may have errors. */
@@ -126,17 +118,14 @@ public final class ChangedTransactions {
         return imports;
     }
 
-    /** Names of the changed files of a version of the protocol; the versions have no file in common. */
-    public List<String> filesOfVersion(int version) {
-        return changed.entrySet().stream()
-                .filter(file -> file.getValue().version() == version)
-                .map(Map.Entry::getKey)
-                .toList();
+    /** Names of the changed files. */
+    public List<String> files() {
+        return List.copyOf(changed.keySet());
     }
 
     private Source current(Source shipped) {
-        ChangedFile file = changed.get(shipped.name());
-        return file == null ? shipped : Source.of(shipped.name(), file.text());
+        String text = changed.get(shipped.name());
+        return text == null ? shipped : Source.of(shipped.name(), text);
     }
 
     /** Whether the same files have the same texts. */

@@ -38,12 +38,7 @@ public final class ComputeNatives {
                         (at, arguments) -> new Value.Bool(port.hasRoom(
                                 at.session(),
                                 (PeerId) arguments.get(0),
-                                ((Value.Timestamp) arguments.get(1)).millis())))
-                .with(
-                        VM,
-                        "confirms_misuse",
-                        (at, arguments) -> new Value.Bool(port.confirmsMisuse(
-                                (Hash) arguments.get(0), ((Text) arguments.get(1)).text(), (Hash) arguments.get(2))));
+                                ((Value.Timestamp) arguments.get(1)).millis())));
     }
 
     /** What a machine signs to show that it runs. */

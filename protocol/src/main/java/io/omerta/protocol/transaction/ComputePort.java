@@ -7,12 +7,12 @@ import io.omerta.protocol.wire.Signature;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Port: the machines that sessions are about, as a node in each of the three roles can ask about them, without waiting. */
+/** Port: the machines that sessions are about, as a node can ask about them, without waiting. */
 public interface ComputePort {
     /**
      * For a provider: what the machine of a session signs when it is asked, or nothing if it does not answer.
      *
-     * @param nonce of the witness that asks; see {@link ComputeNatives#statement}
+     * @param nonce of the meter that asks; see {@link ComputeNatives#statement}
      */
     Optional<Signature> answer(Hash session, ByteString nonce);
 
@@ -28,7 +28,4 @@ public interface ComputePort {
     default OptionalLong hourlyMicros(Hash session, PeerId consumer) {
         return OptionalLong.empty();
     }
-
-    /** For a witness: whether it finds in the machine what an accusation says. */
-    boolean confirmsMisuse(Hash session, String classification, Hash evidence);
 }

@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.omerta.protocol.chain.Parsed;
-import io.omerta.protocol.wire.PeerId;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -32,31 +31,17 @@ class FrameTest {
         return vectors;
     }
 
-    private static PeerId owner() {
-        byte[] bytes = new byte[PeerId.BYTES];
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) i;
-        }
-        return PeerId.of(bytes);
-    }
-
     @Test
     void framesAreAsDocumented() throws IOException {
         Map<String, byte[]> vectors = vectors();
         assertEquals(Frame.Kind.values().length, vectors.size());
         for (Frame.Kind kind : Frame.Kind.values()) {
-            byte[] payload =
-                    switch (kind) {
-                        case CHAIN_REQUEST -> ChainRequest.CODEC.encode(new ChainRequest(owner(), 300));
-                        case CHAIN_PAGE -> ChainPage.CODEC.encode(new ChainPage(owner(), 300, null));
-                        default -> PAYLOAD;
-                    };
             byte[] vector = vectors.get(kind.name());
-            assertArrayEquals(vector, kind.frame(payload), kind.name());
+            assertArrayEquals(vector, kind.frame(PAYLOAD), kind.name());
             Frame frame = Frame.parse(vector);
             assertNotNull(frame);
             assertEquals(kind, frame.kind());
-            assertArrayEquals(payload, frame.payload());
+            assertArrayEquals(PAYLOAD, frame.payload());
         }
     }
 
@@ -65,23 +50,15 @@ class FrameTest {
         assertNull(Frame.parse(new byte[0]));
         for (int tag = Byte.MIN_VALUE; tag <= Byte.MAX_VALUE; tag++) {
             Frame frame = Frame.parse(new byte[] {(byte) tag});
-            assertEquals(tag >= 1 && tag <= 4 || tag >= 7 && tag <= 10, frame != null, "tag " + tag);
+            assertEquals(List.of(1, 7, 9, 10).contains(tag), frame != null, "tag " + tag);
         }
     }
 
     @Test
     void frameBeyondTheBoundOfItsKindIsNotRead() {
-        byte[] longest = Frame.Kind.CHAIN_REQUEST.frame(new byte[ChainRequest.ENCODED_BYTES_MAX]);
-        byte[] longer = Frame.Kind.CHAIN_REQUEST.frame(new byte[ChainRequest.ENCODED_BYTES_MAX + 1]);
+        byte[] longest = Frame.Kind.FEATURES.frame(new byte[Negotiation.PAYLOAD_BYTES_MAX]);
+        byte[] longer = Frame.Kind.FEATURES.frame(new byte[Negotiation.PAYLOAD_BYTES_MAX + 1]);
         assertNotNull(Frame.parse(longest));
         assertNull(Frame.parse(longer));
-    }
-
-    @Test
-    void requestsAndPagesComeBackAsTheyWere() {
-        ChainRequest request = new ChainRequest(owner(), 7);
-        assertEquals(new Parsed.Read<>(request), ChainRequest.CODEC.parse(ChainRequest.CODEC.encode(request)));
-        ChainPage page = new ChainPage(owner(), 7, null);
-        assertEquals(new Parsed.Read<>(page), ChainPage.CODEC.parse(ChainPage.CODEC.encode(page)));
     }
 }

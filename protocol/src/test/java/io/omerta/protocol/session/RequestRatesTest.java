@@ -23,7 +23,7 @@ class RequestRatesTest {
 
     private final SimulatedIdentities identities = new SimulatedIdentities(1);
     private final NativeLibrary library = RequestRates.added(NativeLibrary.empty());
-    private final NativeModel withinRate = ShippedTransactions.STATE_QUERY.model().natives().stream()
+    private final NativeModel withinRate = ShippedTransactions.ENTRIES.model().natives().stream()
             .filter(function -> function.name().equals("within_rate"))
             .findFirst()
             .orElseThrow();

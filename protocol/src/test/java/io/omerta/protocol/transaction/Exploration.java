@@ -25,7 +25,7 @@ final class Exploration {
 
     private final String file;
     private final Supplier<ProtocolModel> model;
-    private final List<String> changes;
+
     private final List<String> properties = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
     private final Map<String, String> answers = new LinkedHashMap<>();
@@ -37,18 +37,18 @@ final class Exploration {
     private int duplicates;
     private Setup.Timers timers = Setup.Timers.ANY;
 
-    private Exploration(String file, List<String> changes, Supplier<ProtocolModel> model) {
+    private Exploration(String file, Supplier<ProtocolModel> model) {
         this.file = file;
-        this.changes = changes;
+
         this.model = model;
     }
 
     static Exploration of(PublishedTransactions published) {
-        return new Exploration("published/" + published.file(), List.of(), published::model);
+        return new Exploration("published/" + published.file(), published::model);
     }
 
     static Exploration of(String file, Variant variant) {
-        return new Exploration(file, variant.changes(), variant::model);
+        return new Exploration(file, variant::model);
     }
 
     /** Only this property of the file is checked, beside those that every protocol must have. */
@@ -136,11 +136,6 @@ final class Exploration {
                 .withAnswers(texts)
                 .withTimers(timers);
         return new Explorer(setup);
-    }
-
-    /** What to change in a copy of the file before, one line each. */
-    List<String> changes() {
-        return changes;
     }
 
     /** What a user types to make this exploration, where {@code $T} is the folder of the transactions. */

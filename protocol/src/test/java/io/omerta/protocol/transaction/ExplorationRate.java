@@ -23,7 +23,7 @@ public final class ExplorationRate {
         Bounds bounds = new Bounds(arguments.length > 0 ? Integer.parseInt(arguments[0]) : STATES, Integer.MAX_VALUE);
         Pattern wanted = Pattern.compile(arguments.length > 1 ? arguments[1] : "");
         System.out.println("| exploration | states | moves | depth | CPU s | states a second | report |");
-        ExplorationReport.all().forEach((name, exploration) -> {
+        MoneyExplorations.all().forEach((name, exploration) -> {
             if (wanted.matcher(name).find()) {
                 measure(name, exploration, bounds);
             }

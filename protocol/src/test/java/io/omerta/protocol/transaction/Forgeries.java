@@ -56,12 +56,10 @@ final class Forgeries {
 
     private final Set<String> transactions;
 
-    /** @param transactions by their ids: whose machines are told forgeries */
-    Forgeries(SessionHarness harness, Set<String> transactions) {
-        this(harness.hasher, harness.stranger(7), peer -> harness.nodes.get(harness.node(peer)).identity, transactions);
-    }
-
-    /** @param authors the peers that can send something */
+    /**
+     * @param authors the peers that can send something
+     * @param transactions by their ids: whose machines are told forgeries
+     */
     Forgeries(Hasher hasher, NodeIdentity stranger, Function<PeerId, NodeIdentity> authors, Set<String> transactions) {
         this.hasher = hasher;
         this.stranger = stranger;
@@ -70,10 +68,6 @@ final class Forgeries {
     }
 
     /** Tries the forgeries of the first message of each type that an actor takes in each state in each way. */
-    void stepped(TestNode node, SessionKey key, Configuration before, MachineInput input, Outcome outcome) {
-        stepped(() -> node.machine(key), () -> node.surroundings(key), key, before, input, outcome);
-    }
-
     void stepped(
             Supplier<MachineSpec> program,
             Supplier<Surroundings> asked,

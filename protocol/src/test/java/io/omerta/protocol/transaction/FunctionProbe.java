@@ -33,15 +33,9 @@ final class FunctionProbe {
     }
 
     /**
-     * @param harness whose keys sign
      * @param parameters of the expression, as those of a trigger
      * @param type of the expression
      */
-    static FunctionProbe of(
-            ShippedTransactions shipped, SessionHarness harness, String parameters, String type, String expression) {
-        return of(shipped, harness.peer(0), harness.hasher, harness.verifier, parameters, type, expression);
-    }
-
     static FunctionProbe of(
             ShippedTransactions shipped,
             PeerId self,

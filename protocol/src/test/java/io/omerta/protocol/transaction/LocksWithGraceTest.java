@@ -63,16 +63,4 @@ class LocksWithGraceTest {
                 new Text("the lock is malformed"), harness.variable(CONSUMER, "00", session, "Consumer", "reason"));
         assertEquals(0, harness.consumer().money.heldLocks());
     }
-
-    @Test
-    void aProviderThatIgnoredSuchALockBeforeItsUpgradeStillReplaysItsJournal() {
-        harness.provider()
-                .turnBad(Variant.of(ShippedTransactions.MONEY_LOCK)
-                        .with("is_revised(2)", "false")
-                        .compile());
-        Hash session = lock(10, 1);
-        harness.provider().last.clear();
-        harness.provider().run(MoneyHarness.SHIPPED);
-        assertEquals("EXPIRED", harness.state(PROVIDER, "00", session, "Provider"));
-    }
 }

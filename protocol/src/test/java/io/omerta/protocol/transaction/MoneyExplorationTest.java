@@ -17,23 +17,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A few thousand states of locks and sessions of version 2; {@link ExplorationReport} goes further. */
+/** A few thousand states of transactions 00, 01 and 05; {@link ExplorationReport} goes further. */
 class MoneyExplorationTest {
     private static final Bounds BOUNDS = new Bounds(2_000, 40);
 
     /** They take sleep, a long silence or a wrong call; tests of sessions come to them. */
-    private static final Set<String> OUT_OF_REACH = Set.of(
-            "00@2 Consumer.UNWANTED",
-            "00@2 Consumer.ABANDONED",
-            "00@2 Consumer.GIVING_UP",
-            "00@2 Consumer.WITHDRAWN",
-            "01@2 Provider.WAKING",
-            "02@2 Consumer.UNCLOSED",
-            "04@2 Auditor.FAILED",
-            "05@2 Owner.FAILED");
+    private static final Set<String> OUT_OF_REACH = Set.of("01@2 Provider.WAKING", "05@2 Owner.FAILED");
 
     @Test
-    void noRunOfVersion2ViolatesAnything() {
+    void noRunViolatesAnything() {
         MoneyExplorations.all().forEach((name, exploration) -> {
             Report report = exploration.explore(BOUNDS);
             assertNotEquals(Report.Verdict.VIOLATED, report.verdict(), () -> name + ": " + report.counterexample());
@@ -44,7 +36,8 @@ class MoneyExplorationTest {
     @Test
     void whicheverRoleLiesRunsComeToTheEndOfSessionsAndViolateNothing() {
         Map<String, List<String>> unreached = new TreeMap<>();
-        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(2)) {
+        for (ShippedTransactions transaction : List.of(
+                ShippedTransactions.MONEY_LOCK, ShippedTransactions.METERING, ShippedTransactions.WITNESS_HEALTH)) {
             MoneyExplorations.withEachLiar(transaction).forEach((name, exploration) -> {
                 Report report = exploration.walk(Integer.getInteger("omerta.exploration.walks", 30));
                 assertNotEquals(Report.Verdict.VIOLATED, report.verdict(), () -> name + ": " + report.counterexample());
@@ -62,17 +55,13 @@ class MoneyExplorationTest {
     }
 
     @Test
-    void aSignatureThatNobodyVerifiesIsFound() {
-        Variant credulous = Variant.of(ShippedTransactions.MONEY_LOCK)
-                .with(
-                        "where VERIFY(message.witness, message.signature, \"witnessed lock\", lock_hash)",
-                        "where message.witness != provider");
-        Report report = MoneyExplorations.lock(credulous)
-                .byzantine("Witness", 1, 1)
-                .property("SignedByWitnesses")
-                .set("RETRIES", 0)
-                .explore(new Bounds(100_000, 40));
-        assertEquals(Report.Verdict.VIOLATED, report.verdict());
+    void aPriceThatNobodyComparesIsFound() {
+        assertKeptBy(
+                "AsOffered",
+                ShippedTransactions.MONEY_LOCK,
+                file -> MoneyExplorations.lock(file).answer("hourly_rate", "2"),
+                "and message.quote.offer.rate <= rate_max",
+                "");
     }
 
     /** Its provider looks once a minute whether it can rely on the lock, 1,440 times. */
@@ -80,7 +69,7 @@ class MoneyExplorationTest {
     void aProviderThatWaitsAllThroughALockOfADayComesToRest() {
         Report report = MoneyExplorations.lock(Variant.of(ShippedTransactions.MONEY_LOCK))
                 .call("Consumer.lock(known, Provider, 100, 1, 87000000, [])")
-                .answer("next_lock", "{before known, signers [], alone_from 0, free 1000, witnesses [], line []}")
+                .answer("next_lock", "{before known, free 1000, line []}")
                 .answer("begins", "LATER")
                 .explore(BOUNDS);
 
@@ -103,41 +92,6 @@ class MoneyExplorationTest {
         assertEquals(
                 "invariant " + invariant,
                 found == null ? "none" : found.violation().property());
-    }
-
-    @Test
-    void theInvariantsOfQueriesFailWithoutTheirRules() {
-        ShippedTransactions words = ShippedTransactions.WORDS;
-        assertKeptBy(
-                "OneVoiceEach",
-                words,
-                file -> MoneyExplorations.words(file).byzantine("Witness", 1, 2),
-                "and not CONTAINS(answered, message.sender)\n            and IS_ASKED",
-                "and IS_ASKED");
-        assertKeptBy(
-                "SilenceIsNoAnswer",
-                words,
-                MoneyExplorations::words,
-                "when LENGTH(answered) > 0 else",
-                "when tries >= 0 else");
-        assertKeptBy(
-                "PagesAreFew",
-                words,
-                file -> MoneyExplorations.words(file).set("PAGES_MAX", 1).duplicates(3),
-                "requester and pages <= PAGES_MAX",
-                "requester");
-    }
-
-    @Test
-    void theInvariantsOfAuditsFailWithoutTheirRules() {
-        ShippedTransactions evidence = ShippedTransactions.EVIDENCE;
-        assertKeptBy(
-                "OneAnswerEach",
-                evidence,
-                file -> MoneyExplorations.evidence(file).byzantine("Witness", 1, 2),
-                "CONTAINS(witnesses, message.sender)\n            and not CONTAINS(answered, message.sender)",
-                "CONTAINS(witnesses, message.sender)");
-        assertKeptBy("ProofOrNothing", evidence, MoneyExplorations::evidence, "culprits = []", "culprits = [subject]");
     }
 
     @Test

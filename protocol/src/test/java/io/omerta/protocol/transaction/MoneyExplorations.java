@@ -5,15 +5,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Sessions of version 2 with the powers that real attackers have: a member that says what it likes, a cabal that is the
+ * Sessions of transactions 00, 01 and 05 with the powers that real attackers have: a member that says what it likes, a cabal that is the
  * attacker's own, statements that contradict each other, and such as come late or twice.
  */
 final class MoneyExplorations {
     private static final int MEMBERS = 4;
     private static final String SIGNED = "{lock %s, signature known, witnessed []}";
-    private static final String RECEIPT = "{lock known, total 100, signature known}";
-    private static final String CLOSING =
-            "{lock known, total 100, receipt " + RECEIPT + ", metered null, signature known}";
 
     private MoneyExplorations() {}
 
@@ -34,9 +31,8 @@ final class MoneyExplorations {
                 + " witnesses [], alone_from 0, meters " + meters + ", offer known}";
     }
 
-    private static Exploration of(ShippedTransactions shipped, Variant variant, String role) {
+    private static Exploration of(ShippedTransactions shipped, Variant variant) {
         return Exploration.of(shipped.source().name().replaceFirst("^protocol/", ""), variant)
-                .instances(role, MEMBERS)
                 .answer("within_rate", "true")
                 .answer("hear_lock", "true")
                 .answer("hear_line", "true")
@@ -44,26 +40,16 @@ final class MoneyExplorations {
     }
 
     static Exploration lock(Variant variant) {
-        return of(ShippedTransactions.MONEY_LOCK, variant, "Witness")
-                .set("WITNESSES_SIGN", MEMBERS - 1)
+        return of(ShippedTransactions.MONEY_LOCK, variant)
                 .call("Consumer.lock(known, Provider, 100, 1, 1600000, [])")
-                .answer(
-                        "next_lock",
-                        "{before known, signers " + members("Witness")
-                                + ", alone_from 100000000, free 1000, witnesses [], line []}")
+                .answer("next_lock", "{before known, free 1000, line []}")
                 .answer("has_room", "true")
-                .answer("is_revised", "true")
                 .answer("lock_grace", "1209600000")
-                .answer("lacks_witnesses", "false")
-                .answer("locks_at_once", "false")
                 .answer("hourly_rate", "1")
                 .answer("would_begin", "AT_ONCE")
                 .answer("ahead_asked", "0")
                 .answer("pays_ahead", "true")
-                .answer("believed_peers", "[]")
-                .answer("book_risk", "true")
-                .answer("line_after", "[]")
-                .answer("witness_lock", "known|null");
+                .answer("book_risk", "true");
     }
 
     private static Exploration metering() {
@@ -76,13 +62,13 @@ final class MoneyExplorations {
                 .with("HASH(message.lock.lock)", "SESSION()")
                 .with("lock_hash = HASH(lock)", "lock_hash = SESSION()")
                 .with("answer vm_answer(SESSION(), message.nonce)", "answer SIGN(\"vm\", SESSION(), message.nonce)");
-        return of(ShippedTransactions.METERING, named, "Meter")
+        return of(ShippedTransactions.METERING, named)
+                .instances("Meter", MEMBERS)
                 .ticks()
                 .call("Consumer.begin(known, Provider, " + SIGNED.formatted(lock) + ", known, 30000, AT_ONCE)")
                 .call("Provider.begin(known, " + lock + ", known, 30000)")
                 .call("Provider.ready(Provider, known, \"machine\")")
                 .call("Consumer.leave(90, 1200000)")
-                .answer("is_revised", "true")
                 .answer("is_connected", "true")
                 .answer("forgiven_percent", "10")
                 .answer("known_closing", "null")
@@ -95,45 +81,9 @@ final class MoneyExplorations {
                 .answer("convicted_meters", "[]");
     }
 
-    private static Exploration closing() {
-        String lock = SIGNED.formatted(lock("[]"));
-        return of(ShippedTransactions.CLOSING, Variant.of(ShippedTransactions.CLOSING), "Witness")
-                .call("Provider.keep(known, Consumer, known)")
-                .call("Provider.finish(Consumer, known, 100)")
-                .call("Consumer.close(known, Provider, " + lock + ", known, 100)")
-                .answer("known_lock", lock)
-                .answer("known_closing", "null|" + CLOSING)
-                .answer("newest_claim", "{lock " + lock + ", receipt " + RECEIPT + ", metered null}")
-                .answer("own_closing", "null|" + CLOSING)
-                .answer("hear_closing", "true")
-                .answer("keep_receipt", "true")
-                .answer("keep_claim", "true")
-                .answer("show_claim", "true")
-                .answer("receipt_keepers", members("Witness"));
-    }
-
-    static Exploration words(Variant variant) {
-        return of(ShippedTransactions.WORDS, variant, "Witness")
-                .call("Requester.query(known, " + members("Witness") + ", [known], [])")
-                .answer("own_words", "[]|[{lock known, paid 0, cap 100, counts true}]")
-                .call("Requester.fetch(known, Subject, Subject, known)")
-                .answer("line_after", "[]")
-                .answer("own_balances", "[]")
-                .answer("hear_word", "true");
-    }
-
-    static Exploration evidence(Variant variant) {
-        return of(ShippedTransactions.EVIDENCE, variant, "Witness")
-                .call("Auditor.audit(known, Subject, " + members("Witness") + ", [Counterparty])")
-                .answer("held_locks", "[]")
-                .answer("held_closings", "[]")
-                .answer("held_totals", "[]")
-                .answer("hear_held", "true")
-                .answer("contradictions", "[]|[{culprits [Subject], locks [], closings [], totals []}]");
-    }
-
     static Exploration health(Variant variant) {
-        return of(ShippedTransactions.WITNESS_HEALTH, variant, "Witness")
+        return of(ShippedTransactions.WITNESS_HEALTH, variant)
+                .instances("Witness", MEMBERS)
                 .call("Owner.check(known, " + members("Witness") + ")")
                 .answer("last_lock", "known")
                 .answer("known_lock", "null")
@@ -144,21 +94,16 @@ final class MoneyExplorations {
     /** Each transaction with one liar, with two losses, and with what its attackers can do besides. */
     static Map<String, Exploration> all() {
         Map<String, Exploration> all = new LinkedHashMap<>();
-        put(all, "00@2", "Witness", () -> lock(Variant.of(ShippedTransactions.MONEY_LOCK)));
+        put(all, "00@2", "Provider", () -> lock(Variant.of(ShippedTransactions.MONEY_LOCK)));
         put(all, "01@2", "Meter", () -> metering().call("Consumer.stop(DONE)"));
-        put(all, "02@2", "Witness", MoneyExplorations::closing);
-        put(all, "03@2", "Witness", () -> words(Variant.of(ShippedTransactions.WORDS)));
-        put(all, "04@2", "Witness", () -> evidence(Variant.of(ShippedTransactions.EVIDENCE)));
         put(all, "05@2", "Witness", () -> health(Variant.of(ShippedTransactions.WITNESS_HEALTH)));
         all.put(
-                "00@2, a consumer with its own cabal",
-                lock(Variant.of(ShippedTransactions.MONEY_LOCK))
-                        .byzantine("Consumer", 1, 2)
-                        .byzantine("Witness", MEMBERS, 2));
+                "00@2, a consumer that lies twice",
+                lock(Variant.of(ShippedTransactions.MONEY_LOCK)).byzantine("Consumer", 1, 2));
         all.put(
                 "01@2, a provider with its own meters",
                 metering().byzantine("Provider", 1, 2).byzantine("Meter", MEMBERS, 2));
-        all.put("02@2, a provider that closes twice", closing().byzantine("Provider", 1, 2));
+
         return all;
     }
 
@@ -181,11 +126,9 @@ final class MoneyExplorations {
                     .answer("begins", "AT_ONCE|SOON|LATER|NEVER")
                     .ticks();
             case METERING -> metering();
-            case CLOSING -> closing();
-            case WORDS -> words(Variant.of(transaction));
-            case EVIDENCE -> evidence(Variant.of(transaction));
+
             case WITNESS_HEALTH -> health(Variant.of(transaction));
-            default -> throw new IllegalArgumentException(transaction + " is not of version 2");
+            default -> throw new IllegalArgumentException(transaction + "  has its sessions in V3ExplorationTest");
         };
     }
 

@@ -11,10 +11,9 @@ import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.Founding;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -38,10 +37,11 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers of protocol v3 on a simulated network: a consumer (0) with money, a provider (1) and others, who are all neighbours. The
+ * Peers on a simulated network: a consumer (0) with money, a provider (1) and others, who are all neighbours. The
  * last is the steward and only witness. After every event the invariants of every session are evaluated over the honest peers.
  */
 final class MoneyHarness {
@@ -66,7 +66,7 @@ final class MoneyHarness {
     private static final long START_MILLIS = 1_700_000_000_000L;
 
     /** The transactions as they come with the program. */
-    static final List<TransactionSpec> SHIPPED = ShippedTransactions.ofVersion(3).stream()
+    static final List<TransactionSpec> SHIPPED = Stream.of(ShippedTransactions.values())
             .map(ShippedTransactions::compile)
             .toList();
 
@@ -97,7 +97,7 @@ final class MoneyHarness {
 
     /**
      * @param isKnown whether the consumer is on the member list, and everybody trusts everybody from the start
-     * @param forgivenPercent see {@link MoneyChoices}
+     * @param forgivenPercent see {@link LedgerSetup}
      */
     MoneyHarness(long seed, int count, boolean isKnown, int forgivenPercent, List<TransactionSpec> transactions) {
         this.network = new SimulatedNetwork(seed, START_MILLIS * NANOS_PER_MILLI);
@@ -110,7 +110,7 @@ final class MoneyHarness {
         if (isKnown) {
             ids.forEach(id -> introduced.put(id, 20 * CREDIT));
         }
-        MoneyTerms locks = MoneyTerms.of(Map.of()).withGrace(GRACE_SECONDS, 0);
+        MoneyTerms locks = MoneyTerms.ofGrace(GRACE_SECONDS);
         Reader reader =
                 new Reader(new Network(Hash.ofWords(1, 2, 3, 4), locks, LedgerTerms.STANDARD), hasher, keys.verifier());
         NodeIdentity steward = identities.get(count - 1);
@@ -123,7 +123,7 @@ final class MoneyHarness {
         for (int i = 0; i < count; i++) {
             addresses.put(ids.get(i), i);
             peers.add(new MoneyPeer(
-                    this, i, identities.get(i), founding.newStore(), store -> V3Setup.of(founding, store, RATE)
+                    this, i, identities.get(i), founding.newStore(), store -> LedgerSetup.of(founding, store, RATE)
                             .withIntroduced(introduced)
                             .withForgivenPercent(forgivenPercent)));
         }
@@ -137,12 +137,12 @@ final class MoneyHarness {
     }
 
     static MoneyHarness ofAcquaintances(long seed, int count, List<TransactionSpec> transactions) {
-        return new MoneyHarness(seed, count, true, MoneyChoices.DEFAULT.forgivenPercent(), transactions);
+        return new MoneyHarness(seed, count, true, LedgerSetup.FORGIVEN_PERCENT, transactions);
     }
 
     /** The consumer is no member, and nobody has dealt with anybody. */
     static MoneyHarness ofStrangers(long seed) {
-        return new MoneyHarness(seed, PEERS, false, MoneyChoices.DEFAULT.forgivenPercent(), SHIPPED);
+        return new MoneyHarness(seed, PEERS, false, LedgerSetup.FORGIVEN_PERCENT, SHIPPED);
     }
 
     /** The id of the transaction with a number, such as {@code 02@3} for {@code 02}. */

@@ -1,6 +1,5 @@
 package io.omerta.protocol.transaction;
 
-import static io.omerta.protocol.transaction.MoneyForge.struct;
 import static io.omerta.protocol.transaction.MoneyHarness.CONSUMER;
 import static io.omerta.protocol.transaction.MoneyHarness.CREDIT;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
@@ -13,7 +12,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.Collections;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the machines of a lock (00) refuse, beside the nearest thing that they take. */
@@ -49,28 +47,18 @@ class MoneyLockGuardsTest {
     }
 
     @Test
+    void aLockNeedsNoWitness() {
+        harness.steward().isAsleep = true;
+        lock().await("DONE");
+        lock().await("DONE");
+    }
+
+    @Test
     void theRiskIsBookedBeforeAMachineIsStarted() {
         harness.steward().isAsleep = true;
         MoneyMachine consumer = lock();
         consumer.beside(PROVIDER, "01", "Provider").await("STARTING");
 
         assertEquals(MoneyHarness.RATE / 60, harness.riskMicros());
-    }
-
-    @Test
-    void aLockNeedsNoWitnessAndNoPeerSignsAsOne() {
-        lock().await("DONE");
-        MoneyMachine second = lock();
-        second.await("DONE");
-        assertEquals(ValueList.of(), second.get("signers"));
-        ByteString salt = harness.salt(CONSUMER);
-        int steward = harness.steward().index;
-        MoneyMachine witness = forge.machine(steward, "00", forge.session(CONSUMER, salt), "Witness");
-
-        assertTrue(witness.takes(
-                CONSUMER, struct("LOCK_PROPOSED", "salt lock line", salt, second.get("whole"), ValueList.of())));
-
-        assertEquals("IDLE", witness.state());
-        assertEquals(List.of(), harness.blocks(steward, "LOCK_WITNESSED"));
     }
 }

@@ -6,10 +6,8 @@ import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static io.omerta.protocol.transaction.MoneyHarness.RATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -297,63 +295,6 @@ class MoneyNapsTest {
         long paid = paidSeconds(session);
         assertTrue(Math.abs(paid - servedSeconds) <= 125, paid + " s paid, " + servedSeconds + " s served");
         harness.assertSound();
-    }
-
-    private void runAll(String revised) {
-        TransactionSpec metering = Variant.of(ShippedTransactions.METERING)
-                .with("is_revised(1)", revised)
-                .with("is_revised(2)", "false")
-                .compile();
-        harness.peers.forEach(peer -> peer.turnBad(metering));
-    }
-
-    private List<Object> chainsAndStates(Hash session) {
-        return List.of(
-                harness.peers.stream()
-                        .map(peer -> peer.host.chain().checkpoint())
-                        .toList(),
-                harness.states("01", session));
-    }
-
-    @Test
-    void aConsumerThatLeftBeforeTheRevisionHasStillLeft() {
-        endsBeforeTheRevision(session -> {
-            leave(session, 20 * CREDIT);
-            cutOff(session, 20 * MINUTE);
-        });
-    }
-
-    @Test
-    void napsOfAProviderBeforeTheRevisionHaveStillEndedItsSession() {
-        endsBeforeTheRevision(this::napsOfTheProvider);
-    }
-
-    /** Their lag pauses the machine again and again. Whether it then stalls for good depends on the messages' delays. */
-    @Test
-    void metersThatSleptInTurnBeforeTheRevisionStillLag() {
-        harness = MoneyHarness.ofAcquaintances(1);
-        endsBeforeTheRevision(session -> napsOfTheMeters(session, false));
-    }
-
-    @Test
-    void metersThatSleptAtOnceBeforeTheRevisionStillLag() {
-        endsBeforeTheRevision(session -> napsOfTheMeters(session, true));
-    }
-
-    /** The journals of earlier programs give what they gave then. */
-    private void endsBeforeTheRevision(Consumer<Hash> events) {
-        runAll("false");
-        Hash session = begun(true);
-        events.accept(session);
-        run(session, 20 * MINUTE);
-        assertEquals("ENDED ENDED", harness.states("01", session));
-        List<Object> before = chainsAndStates(session);
-
-        harness.peers.forEach(peer -> peer.run(MoneyHarness.SHIPPED));
-        assertEquals(before, chainsAndStates(session));
-
-        runAll("true");
-        assertNotEquals(before, chainsAndStates(session), "the control");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.omerta.protocol.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
@@ -12,16 +13,13 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.MoneyEffects;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.PeerLedger;
-import io.omerta.protocol.peer.v3.V3Ledger;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.AskedNode;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.Programs;
-import io.omerta.protocol.session.RequestRates;
 import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionLimits;
@@ -44,8 +42,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A session host with its journal and a v3 ledger with its store, on the harness's network and clock. */
+/** A session host with its journal and a ledger with its store, on the harness's network and clock. */
 final class MoneyPeer {
+    /** The number of the identity that signs for machines. */
+    private static final int MACHINE = 500;
+
     final int index;
     final NodeIdentity identity;
     final TestCompute compute;
@@ -67,7 +68,7 @@ final class MoneyPeer {
     int taken;
 
     SessionHost host;
-    V3Ledger money;
+    PeerLedger money;
     private NativeLibrary natives;
 
     /** The last configuration of each machine, ended ones included. */
@@ -89,7 +90,7 @@ final class MoneyPeer {
     private final MoneyHarness harness;
     private final Chain chain;
     private final List<byte[]> journal = new ArrayList<>();
-    private final Function<Store, V3Setup> setup;
+    private final Function<Store, LedgerSetup> setup;
     private HeapStore store;
 
     /** What the ledger has sent during the present input. It leaves once that is durable. */
@@ -101,13 +102,18 @@ final class MoneyPeer {
     private List<TransactionSpec> running = List.of();
 
     @SuppressWarnings("NullAway.Init")
-    MoneyPeer(MoneyHarness harness, int index, NodeIdentity identity, HeapStore store, Function<Store, V3Setup> setup) {
+    MoneyPeer(
+            MoneyHarness harness,
+            int index,
+            NodeIdentity identity,
+            HeapStore store,
+            Function<Store, LedgerSetup> setup) {
         this.harness = harness;
         this.index = index;
         this.identity = identity;
         this.store = store;
         this.setup = setup;
-        this.compute = new TestCompute(harness.identity(SessionHarness.MACHINE));
+        this.compute = new TestCompute(harness.identity(MACHINE));
         this.machines = new Machines();
         this.chain = Chain.begin(harness.nowMillis(), identity.signer(), identity.hasher());
     }
@@ -125,23 +131,22 @@ final class MoneyPeer {
     void start(List<TransactionSpec> transactions) {
         timers.clear();
         running = transactions;
-        V3Setup ofLedger = setup.apply(store);
+        LedgerSetup ofLedger = setup.apply(store);
         money = ofLedger.open(identity, new MoneyObserver() {});
-        money.writeTo(new Gossip());
-        money.start(List.of(), harness.nowMillis());
+        money.sendWith((to, parcel) ->
+                outgoing.add(new Packet(index, harness.address(to).orElseThrow(), parcel.bytes())));
+        money.start(harness.nowMillis());
         money.follow(ofLedger.firstMembers());
         money.advance(harness.nowMillis());
-        NativeLibrary others = ComputeNatives.added(RequestRates.added(NativeLibrary.empty()), machines);
-        natives = lies.apply(money.natives().added(others));
+
+        natives = lies.apply(money.natives(machines));
         host = new SessionHost(
                 new SessionHost.Setup(
                         identity,
                         chain,
-                        ShippedTransactions.withRoomForLocks(Programs.of(transactions, identity))
-                                .withSuccessor(ShippedTransactions.CLOSING.id(), ShippedTransactions.CLOSING_V3.id()),
+                        ShippedTransactions.withRoomForLocks(Programs.of(transactions, identity)),
                         harness::address,
-                        new TestPeerKnowledge(identity),
-                        TestNode.EVERYBODY_TRUSTED,
+                        ChainTrust.NONE,
                         natives,
                         SessionLimits.DEFAULT),
                 new Observer());
@@ -274,9 +279,7 @@ final class MoneyPeer {
     /** What a machine of this peer may ask, as often as it likes. */
     private Surroundings surroundings(SessionKey key) {
         NativeLibrary patient = natives.with("omerta.rate", "within_rate", (at, arguments) -> Value.Bool.TRUE);
-        return new AskedNode(
-                        identity, host.chain(), new TestPeerKnowledge(identity), TestNode.EVERYBODY_TRUSTED, patient)
-                .answers(program(key), key, harness.network.nowNanos());
+        return new AskedNode(identity, host.chain(), patient).answers(program(key), key, harness.network.nowNanos());
     }
 
     /** A machine is reached, and answers, as long as its provider is awake and lets it run. */
@@ -298,28 +301,6 @@ final class MoneyPeer {
         @Override
         public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
             return hasRoom;
-        }
-
-        @Override
-        public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-            return false;
-        }
-    }
-
-    private final class Gossip implements MoneyEffects {
-        @Override
-        public void send(PeerId to, Parcel parcel) {
-            outgoing.add(new Packet(index, harness.address(to).orElseThrow(), parcel.bytes()));
-        }
-
-        @Override
-        public void append(byte[] entry) {
-            throw new AssertionError("the ledger writes only to its store");
-        }
-
-        @Override
-        public boolean keepsEntries() {
-            return true;
         }
     }
 

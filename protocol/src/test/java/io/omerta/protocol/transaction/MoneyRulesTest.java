@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.language.model.ParameterModel;
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -18,8 +20,10 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -46,15 +50,25 @@ class MoneyRulesTest {
         return new Value.Timestamp(millis);
     }
 
+    private static Map<String, Long> counts(TransactionSpec transaction) {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        for (ParameterModel parameter : transaction.model().parameters()) {
+            if (Objects.equals(parameter.unit(), "count") && parameter.value() instanceof Value.Int value) {
+                counts.put(parameter.name(), value.value());
+            }
+        }
+        return counts;
+    }
+
     @Test
     void countsAreThoseOfTheDesign() {
-        String shared = "CABAL=5, WITNESSES_SIGN=4, METERS_SIGN=3, ";
+        String shared = "CABAL=5, METERS_SIGN=3, ";
         List<String> counts = MoneyHarness.SHIPPED.stream()
-                .map(transaction -> TranscriptsTest.counts(transaction).toString())
+                .map(transaction -> counts(transaction).toString())
                 .toList();
         assertEquals(
                 List.of(
-                        "{" + shared + "RETRIES=5, SOON_RETRIES=30, LINE_MAX=4, REQUESTS=30}",
+                        "{" + shared + "RETRIES=5, REQUESTS=30}",
                         "{" + shared + "MISSES_MAX=10, AWAY_RETRIES=6, REQUESTS=30}",
                         "{" + shared + "RETRIES=5, REQUESTS=30}",
                         "{" + shared + "RETRIES=5, ENTRIES_MAX=16, STATEMENTS_MAX=512, PAGES_MAX=256, REQUESTS=30}",
@@ -287,18 +301,6 @@ class MoneyRulesTest {
     }
 
     @Test
-    void witnessesAreNeededUntilALockStartsWhenTheirTimeIsOver() {
-        FunctionProbe signers = probe(
-                ShippedTransactions.MONEY_LOCK,
-                "signers list<peer_id>, alone timestamp, start timestamp, before hash",
-                "uint",
-                "LENGTH(SIGNERS({ before before, signers signers, alone_from alone, free 0, witnesses [], line [] }, start))");
-        ValueList five = ValueList.of(List.of(harness.peer(2), harness.peer(3)));
-        assertEquals(new Value.Int(2), signers.ask(five, time(10), time(9), forge.hash()));
-        assertEquals(new Value.Int(0), signers.ask(five, time(10), time(10), forge.hash()));
-    }
-
-    @Test
     void metersSignForTheirConsumerWhileItIsAway() {
         Hash session = harness.lock(CREDIT, 1, true);
         harness.runSeconds(20);
@@ -433,59 +435,5 @@ class MoneyRulesTest {
         FunctionProbe forgiven = probe(ShippedTransactions.METERING, "count duration", "duration", "FORGIVEN(count)");
         assertEquals(60 * SECOND, ask(forgiven, 0));
         assertEquals(120 * SECOND, ask(forgiven, HOUR));
-    }
-
-    @Test
-    void aWitnessSpeaksOnceOfEachThingThatItWasAskedAbout() {
-        FunctionProbe isAsked = probe(
-                ShippedTransactions.WORDS,
-                "words list<hash>, balances list<peer_id>, locks list<hash>, accounts list<peer_id>",
-                "bool",
-                "IS_ASKED(MAP(words, w => { lock w, paid 0, cap 0, counts true }),"
-                        + " MAP(balances, b => { account b, last HASH(b), free 0 }), locks, accounts)");
-        Value a = forge.hash(new Value.Int(1));
-        Value b = forge.hash(new Value.Int(2));
-        Value me = harness.peer(0);
-        Value you = harness.peer(1);
-        ValueList none = ValueList.of(List.of());
-        assertTrue(isAsked.holds(ValueList.of(a), ValueList.of(me), ValueList.of(a, b), ValueList.of(me, you)));
-        assertFalse(isAsked.holds(ValueList.of(b), none, ValueList.of(a), none));
-        assertFalse(isAsked.holds(ValueList.of(a, a), none, ValueList.of(a), none));
-        assertFalse(isAsked.holds(none, ValueList.of(you), none, ValueList.of(me)));
-        assertFalse(isAsked.holds(none, ValueList.of(me, me), none, ValueList.of(me)));
-    }
-
-    @Test
-    void aSessionsLockIsBetweenItsParties() {
-        Hash session = harness.lock(CREDIT, 1, false);
-        harness.runSeconds(10);
-        Struct lock = (Struct) harness.variable(CONSUMER, "00", session, "Consumer", "lock");
-        FunctionProbe isTheirs = probe(
-                ShippedTransactions.CLOSING,
-                "lock MoneyLock, consumer peer_id, provider peer_id",
-                "bool",
-                "IS_THEIRS(lock, consumer, provider)");
-        assertEquals(
-                List.of("account", "provider"),
-                bound(lock, changed -> isTheirs.holds(changed, harness.peer(CONSUMER), harness.peer(PROVIDER))));
-    }
-
-    @Test
-    void anAnswerOfAnAuditHasItsLength() {
-        FunctionProbe isShort = probe(
-                ShippedTransactions.EVIDENCE,
-                "locks list<SignedLock>, closings list<Closing>, totals list<MeterTotal>",
-                "bool",
-                "SHORT({ locks locks, closings closings, totals totals })");
-        Hash session = harness.lock(CREDIT, 1, false);
-        harness.runSeconds(10);
-        Value whole = harness.variable(CONSUMER, "00", session, "Consumer", "whole");
-        Value none = ValueList.of(List.of());
-        assertTrue(isShort.holds(times(whole, 32), none, none));
-        assertFalse(isShort.holds(times(whole, 33), none, none));
-    }
-
-    private static ValueList times(Value value, int count) {
-        return ValueList.of(Collections.nCopies(count, value));
     }
 }

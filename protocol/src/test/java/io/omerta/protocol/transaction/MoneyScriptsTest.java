@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -86,7 +87,13 @@ class MoneyScriptsTest {
         }
         Map<String, String> expected = new LinkedHashMap<>();
         expected.put(TRANSCRIPTS, written(TRANSCRIPTS));
-        expected.put(BELIEVED, String.join("\n", ForgeriesTest.listed(BELIEVED)));
+        expected.put(
+                BELIEVED,
+                written(BELIEVED)
+                        .lines()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .sorted()
+                        .collect(Collectors.joining("\n")));
         Map<String, String> found = new LinkedHashMap<>();
         found.put(TRANSCRIPTS, transcripts.toString());
         found.put(BELIEVED, String.join("\n", believed));

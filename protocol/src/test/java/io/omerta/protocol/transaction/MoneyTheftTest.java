@@ -199,17 +199,16 @@ class MoneyTheftTest {
         assertEquals("SERVING", beginsFor(readsThePast));
     }
 
-    /** Version 1 could be captured through its beacon, which decided all draws. */
+    /** Whoever captured the source of a draw would decide it. */
     @Test
     void nothingIsDrawn() {
-        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(3)) {
+        for (ShippedTransactions transaction : ShippedTransactions.values()) {
             assertTrue(!transaction.source().text().contains("SEEDED_SAMPLE"), transaction::name);
             transaction
                     .model()
                     .natives()
                     .forEach(function -> assertTrue(
-                            List.of(MONEY, "omerta.vm", "omerta.rate", "omerta.revision")
-                                    .contains(function.library()),
+                            List.of(MONEY, "omerta.vm", "omerta.rate").contains(function.library()),
                             function::toString));
         }
     }

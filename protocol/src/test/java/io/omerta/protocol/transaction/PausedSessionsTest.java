@@ -43,12 +43,6 @@ class PausedSessionsTest {
                 / MoneyHarness.RATE;
     }
 
-    private static void runOlderProgram(MoneyPeer peer) {
-        peer.turnBad(Variant.of(ShippedTransactions.METERING)
-                .with("is_revised(2)", "false")
-                .compile());
-    }
-
     @ParameterizedTest
     @CsvSource({"39, " + RUNS, "44, " + ENDED})
     void aPauseMayLastTenMinutesPlusTheRunningTimeAndCostsAMinute(long minutes, String states) {
@@ -72,21 +66,6 @@ class PausedSessionsTest {
         assertTrue(outages >= outagesMax - 1 && outages <= outagesMax, outages + " outages");
         assertTrue(signedSeconds(session) <= reached + 60 + Math.max(reached / 60, reached * percent / 100));
         harness.assertSound();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {CONSUMER, PROVIDER})
-    void theShorterLimitOfAnOlderProgramEndsBothSidesAndItsJournalReplays(int older) {
-        MoneyPeer peer = harness.peers.get(older);
-        runOlderProgram(peer);
-        Hash session = runFor(60);
-        cut(15);
-        harness.runSeconds(600);
-        assertEquals(ENDED, harness.states("01", session));
-        Object head = peer.host.chain().checkpoint();
-        peer.run(MoneyHarness.SHIPPED);
-        assertEquals(head, peer.host.chain().checkpoint());
-        assertEquals(ENDED, harness.states("01", session));
     }
 
     @Test

@@ -14,9 +14,9 @@ import java.io.UncheckedIOException;
  * had to be changed and which defects were kept.
  */
 public enum PublishedTransactions {
-    /** The published rules of {@link ShippedTransactions#ESCROW_LOCK}. */
+    /** Funds are locked for a session by agreement of witnesses. */
     ESCROW_LOCK("00", "00_escrow_lock"),
-    /** The published rules of {@link ShippedTransactions#CABAL_ATTESTATION}. */
+    /** Witnesses watch the session and attest how long it lasted. */
     CABAL_ATTESTATION("01", "01_cabal_attestation");
 
     private final String id;
@@ -27,7 +27,7 @@ public enum PublishedTransactions {
         this.file = name + ".omt";
     }
 
-    /** The id in the head of the file, which is that of the shipped transaction too. */
+    /** The id in the head of the file. */
     public String id() {
         return id;
     }

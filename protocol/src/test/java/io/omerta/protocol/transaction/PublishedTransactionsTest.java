@@ -1,7 +1,6 @@
 package io.omerta.protocol.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.language.check.Checker;
@@ -14,16 +13,15 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PublishedTransactionsTest {
@@ -60,12 +58,7 @@ class PublishedTransactionsTest {
     @Test
     void noNodeFindsThemByTheirIds() {
         for (PublishedTransactions published : PublishedTransactions.values()) {
-            assertNotEquals(
-                    published.source().text(),
-                    ShippedTransactions.imports()
-                            .transaction(published.id())
-                            .orElseThrow()
-                            .text());
+            assertEquals(Optional.empty(), ShippedTransactions.imports().transaction(published.id()));
         }
     }
 
@@ -76,25 +69,6 @@ class PublishedTransactionsTest {
         assertEquals(1, armedByAVote(published, SESSION, PEER, ValueList.of(PEER, PEER)));
     }
 
-    @Test
-    void aVoteDoesNotStartTheTimerOfTheShippedProviderAgain() {
-        TransactionSpec shipped = ShippedTransactions.CABAL_ATTESTATION.compile();
-        Value terms = Struct.of(
-                StructShape.of(
-                        "SessionTerms",
-                        "amount",
-                        "hourly_rate",
-                        "provider_trust_milli",
-                        "provider_checkpoint",
-                        "draw_seed"),
-                new Value.Int(100),
-                new Value.Int(1),
-                new Value.Int(1_000),
-                SESSION,
-                SESSION);
-        assertEquals(0, armedByAVote(shipped, SESSION, PEER, ValueList.of(PEER, PEER), SESSION, terms));
-    }
-
     private static long armedByAVote(TransactionSpec transaction, Value... start) {
         MachineSpec provider = transaction.machine("Provider");
         OfflineSurroundings surroundings = new OfflineSurroundings(PEER, SESSION);
@@ -102,9 +76,7 @@ class PublishedTransactionsTest {
                 .next();
         waiting = provider.step(waiting, new MachineInput.Triggered("start_session", List.of(start)), surroundings)
                 .next();
-        List<Value> machine = start.length == 3
-                ? List.of(new Text("machine"))
-                : List.of(PEER, ByteString.of(new byte[1]), new Text("machine"));
+        List<Value> machine = List.of(new Text("machine"));
         waiting = provider.step(waiting, new MachineInput.Triggered("allocate_vm", machine), surroundings)
                 .next();
         assertEquals("WAITING_FOR_VERIFICATION", waiting.state().name());

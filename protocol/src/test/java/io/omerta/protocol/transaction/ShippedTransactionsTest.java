@@ -24,11 +24,8 @@ class ShippedTransactionsTest {
         for (ShippedTransactions shipped : ShippedTransactions.values()) {
             assertCanonical(shipped.source());
         }
-        for (String shared : List.of("cabal", "audit", "state", "beacon")) {
-            assertCanonical(ShippedTransactions.imports()
-                    .find(List.of("shared", shared))
-                    .orElseThrow());
-        }
+        assertCanonical(
+                ShippedTransactions.imports().find(List.of("shared", "money")).orElseThrow());
     }
 
     private static void assertCanonical(Source source) {

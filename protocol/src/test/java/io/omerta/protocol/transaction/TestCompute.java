@@ -14,7 +14,6 @@ final class TestCompute implements ComputePort {
 
     boolean running = true;
     boolean connected = true;
-    boolean misused;
 
     TestCompute(NodeIdentity machine) {
         this.machine = machine;
@@ -30,10 +29,5 @@ final class TestCompute implements ComputePort {
     @Override
     public boolean isConnected(Hash session, PeerId provider) {
         return connected;
-    }
-
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return misused;
     }
 }

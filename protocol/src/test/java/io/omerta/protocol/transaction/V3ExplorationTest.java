@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Transactions 02 to 04 of version 3, with each role as the one that lies, and with lost and repeated messages. */
+/** Transactions 02 to 04 , with each role as the one that lies, and with lost and repeated messages. */
 class V3ExplorationTest {
     private static final String LOCK =
             "{lock {account Consumer, before known, provider Provider, amount 100, rate 3600, start 1000000,"
@@ -46,7 +46,7 @@ class V3ExplorationTest {
                     .answer(
                             "proofs_against",
                             "{fork [], double_testimony []}|{fork [known, known], double_testimony []}");
-            default -> throw new IllegalArgumentException(shipped + " is not new in version 3");
+            default -> throw new IllegalArgumentException(shipped + "  has its sessions in MoneyExplorations");
         };
     }
 

@@ -7,7 +7,6 @@ import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,23 +50,6 @@ public final class Variant {
     Variant plus(String text) {
         declarations += "\n" + text;
         return this;
-    }
-
-    /** What is changed, one line each. */
-    List<String> changes() {
-        List<String> changes = new ArrayList<>();
-        replacements.forEach((text, other) -> changes.add(
-                other.isEmpty()
-                        ? "without `" + onOneLine(text) + "`"
-                        : "`" + onOneLine(other) + "` for `" + onOneLine(text) + "`"));
-        if (!declarations.isEmpty()) {
-            changes.add("with `" + onOneLine(declarations) + "`");
-        }
-        return changes;
-    }
-
-    private static String onOneLine(String text) {
-        return text.strip().replaceAll("\\s+", " ");
     }
 
     public TransactionSpec compile() {

@@ -27,8 +27,8 @@ import org.pitest.mutationtest.engine.MutationDetails;
 public final class MutantBenchmark {
     static final String UNCHANGED = "unchanged";
 
-    private static final Path MODULE = Path.of("protocol/v3").toAbsolutePath();
-    private static final List<Path> MUTATED = List.of(MODULE, MODULE.resolveSibling("ledger"));
+    private static final Path MODULE = Path.of("protocol/ledger").toAbsolutePath();
+    private static final List<Path> MUTATED = List.of(MODULE);
     private static final Path ATTACKS = Path.of("scenarios/attacks-v3");
     private static final Path HUNTS = Path.of("scenarios/hunts");
     private static final String DONE = "done";
@@ -76,7 +76,7 @@ public final class MutantBenchmark {
         if (testClasses.stream().noneMatch(name -> name.matches(options.tests()))) {
             throw new InvalidInputException(
                     "tests=" + options.tests()
-                            + " matches no test of protocol/ledger or protocol/v3; it must match a whole class name with its package, as .*HistoryTest does");
+                            + " matches no test of protocol/ledger ; it must match a whole class name with its package, as .*HistoryTest does");
         }
     }
 

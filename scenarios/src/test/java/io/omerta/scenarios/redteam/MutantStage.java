@@ -24,7 +24,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The three ways to notice a mutant. Each is a series of deterministic checks, which run in the folder of protocol/v3. */
+/** The three ways to notice a mutant. Each is a series of deterministic checks, which run in the folder of protocol/ledger. */
 enum MutantStage {
     /** The methods of the module's quick tests. */
     TESTS {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -83,8 +82,8 @@ public final class RemovedNames {
     }
 
     /** A shipped scenario or a folder of them, wherever the folder {@code scenarios} is. */
-    public static Optional<Row> scenario(Path file) {
-        String path = "/" + file.normalize().toString().replace('\\', '/').replaceFirst("\\.yaml$", "") + "/";
+    public static Optional<Row> scenario(String normalisedFile) {
+        String path = "/" + normalisedFile.replace('\\', '/').replaceFirst("\\.yaml$", "") + "/";
         return first(Kind.SCENARIO, row -> path.contains("/scenarios/" + row + "/"));
     }
 

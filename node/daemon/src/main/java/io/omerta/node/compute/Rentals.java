@@ -359,10 +359,6 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     }
 
     /** Nobody can look into a machine but its consumer. */
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return false;
-    }
 
     /** Removes all machines. */
     @Override

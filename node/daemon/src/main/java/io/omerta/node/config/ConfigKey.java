@@ -3,7 +3,7 @@ package io.omerta.node.config;
 import io.omerta.node.availability.DailyHours;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.platform.Architecture;
-import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -302,11 +302,11 @@ public record ConfigKey<T>(
 
     public static final ConfigKey<Integer> FORGIVEN_PERCENT = new ConfigKey<>(
             "renting.forgiven_share",
-            "0 % to " + MoneyChoices.FORGIVEN_PERCENT_MAX + " %",
-            MoneyChoices.DEFAULT.forgivenPercent() + " %",
+            "0 % to " + LedgerSetup.FORGIVEN_PERCENT_MAX + " %",
+            LedgerSetup.FORGIVEN_PERCENT + " %",
             "How much unreachable time this node pays for before it ends a rental, as a share of the time in which it reached the VM.",
             false,
-            text -> Quantity.percent(text, MoneyChoices.FORGIVEN_PERCENT_MAX));
+            text -> Quantity.percent(text, LedgerSetup.FORGIVEN_PERCENT_MAX));
 
     public static final ConfigKey<Optional<InetSocketAddress>> HTTP = new ConfigKey<>(
             "admin.http",

@@ -1,7 +1,6 @@
 package io.omerta.node.config;
 
 import io.omerta.node.identity.BootstrapPeer;
-import io.omerta.protocol.money.MoneyChoices;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -114,17 +113,6 @@ public final class Quantity {
             return !isOff(text);
         }
         throw new IllegalArgumentException("it is true or false");
-    }
-
-    static MoneyChoices.Witnesses witnesses(String text) {
-        if (text.equalsIgnoreCase("auto")) {
-            return MoneyChoices.Witnesses.AUTO;
-        }
-        try {
-            return truth(text) ? MoneyChoices.Witnesses.ON : MoneyChoices.Witnesses.OFF;
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("it is auto, true or false", e);
-        }
     }
 
     /** The sign is required, since 1 could mean one per cent or all. */

@@ -2,7 +2,6 @@ package io.omerta.node.devnet;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
@@ -123,8 +122,7 @@ public final class SessionLife {
             owners.await(
                     member.name() + " counts the payment, and the lock as firm",
                     () -> Owners.look(member, peer -> {
-                        History history =
-                                ProtocolV3.ledger(peer).orElseThrow().node().history();
+                        History history = peer.ledger().node().history();
                         return history.firm().counts(lock) && history.ledger().paidMicros(lock) == paid;
                     }));
         }

@@ -6,7 +6,7 @@ import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.rental.BalancePrice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public final class DailyPrice {
 
     /** The rule's inputs. */
     public record Reading(long day, long holdingMicros, long grantMicros) {
-        public static Reading of(V3Ledger ledger, long grantMicros) {
+        public static Reading of(PeerLedger ledger, long grantMicros) {
             Wallet wallet = ledger.wallet();
             long lost = wallet.deals().stream()
                     .filter(deal -> deal.isIncome()
@@ -64,11 +64,11 @@ public final class DailyPrice {
         return state.price();
     }
 
-    public boolean isDue(V3Ledger ledger) {
+    public boolean isDue(PeerLedger ledger) {
         return today(ledger) != state.reading().day();
     }
 
-    private static long today(V3Ledger ledger) {
+    private static long today(PeerLedger ledger) {
         return Math.floorDiv(ledger.nowSeconds(), MoneyTerms.DAY);
     }
 

@@ -1,8 +1,7 @@
 package io.omerta.node.peer;
 
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.v3.LedgerCommand;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -37,14 +36,13 @@ public final class LiveLedger {
     }
 
     /** Looks at the ledger between two inputs. */
-    public <T> T read(Function<V3Ledger, T> question) {
-        return await(peer.look(own -> question.apply(ProtocolV3.ledger(own).orElseThrow())));
+    public <T> T read(Function<PeerLedger, T> question) {
+        return await(peer.look(own -> question.apply(own.ledger())));
     }
 
     /** The same, when all that it can see is on the disk. For answers after which an owner would not pay or sign again. */
-    public <T> T readSynced(Function<V3Ledger, T> question) {
-        return await(
-                peer.lookWhenSynced(own -> question.apply(ProtocolV3.ledger(own).orElseThrow())));
+    public <T> T readSynced(Function<PeerLedger, T> question) {
+        return await(peer.lookWhenSynced(own -> question.apply(own.ledger())));
     }
 
     /** Sets who else is told, on the host's thread, what the ledger does. */

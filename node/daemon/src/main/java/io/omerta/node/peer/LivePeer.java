@@ -16,17 +16,16 @@ import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.NoEffects;
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.RestoredJournal;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.V3Observer;
-import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.Reader;
@@ -52,14 +51,14 @@ public final class LivePeer implements AutoCloseable {
      * @param chain with which it began; the rest of its chain is in its journal
      * @param believedMicros whom it trusts when it first has a ledger, and for how much
      * @param rateMicros what an hour of its machines costs
-     * @param forgivenPercent see {@link V3Setup}
+     * @param forgivenPercent see {@link LedgerSetup}
      * @param memberMicros for how much it trusts a listed member
      */
     public record Self(
             NodeIdentity identity,
             Chain chain,
             NetworkTerms terms,
-            PeerLimits limits,
+            SessionLimits limits,
             SortedMap<PeerId, Long> believedMicros,
             long rateMicros,
             int forgivenPercent,
@@ -69,7 +68,7 @@ public final class LivePeer implements AutoCloseable {
                 NodeIdentity identity,
                 Chain chain,
                 NetworkTerms terms,
-                PeerLimits limits,
+                SessionLimits limits,
                 SortedMap<PeerId, Long> believedMicros,
                 long rateMicros) {
             this(
@@ -79,7 +78,7 @@ public final class LivePeer implements AutoCloseable {
                     limits,
                     believedMicros,
                     rateMicros,
-                    MoneyChoices.DEFAULT.forgivenPercent(),
+                    LedgerSetup.FORGIVEN_PERCENT,
                     TrustLimits.ofAdmission(rateMicros));
         }
 
@@ -113,12 +112,10 @@ public final class LivePeer implements AutoCloseable {
         }
 
         /**
-         * A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something. As of
-         * when it was last written: no clock is trusted for that.
+         * A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something.
          */
         public List<byte[]> restored(List<byte[]> journal) {
-            return RestoredJournal.of(
-                    apart(), past(journal).chain().head().timeMillis() * 1_000_000, journal, List.of());
+            return RestoredJournal.of(apart(), journal);
         }
 
         /** For work on a journal: without a recording, neighbours or machines. */
@@ -127,9 +124,9 @@ public final class LivePeer implements AutoCloseable {
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
         }
 
-        public V3Setup ledgerOn(Store store) {
+        public LedgerSetup ledgerOn(Store store) {
             Reader reader = new Reader(terms.network(), identity.hasher(), identity.verifier());
-            return V3Setup.of(reader, store, terms.founder(), rateMicros)
+            return LedgerSetup.of(reader, store, terms.founder(), rateMicros)
                     .withIntroduced(believedMicros)
                     .withForgivenPercent(forgivenPercent)
                     .withMemberTrustMicros(memberMicros);
@@ -143,14 +140,13 @@ public final class LivePeer implements AutoCloseable {
         Peer.Setup setup(
                 RecordedPorts ports, AddressBook numbers, ComputePort compute, Store store, V3Observer observer) {
             return new Peer.Setup(
-                            identity,
-                            chain,
-                            terms.transactions(),
-                            ports.addresses(numbers),
-                            new TreeMap<>(),
-                            ports.compute(compute),
-                            limits)
-                    .with(ledgerOn(store).withObserver(observer));
+                    identity,
+                    chain,
+                    terms.transactions(),
+                    ports.addresses(numbers),
+                    ports.compute(compute),
+                    ledgerOn(store).withObserver(observer),
+                    limits);
         }
     }
 

@@ -120,15 +120,15 @@ public record NetworkTerms(
     }
 
     private static Network network(Hash id, GracePeriod grace) {
-        MoneyTerms locks = MoneyTerms.of(Map.of()).withGrace((long) grace.days() * MoneyTerms.DAY, 0);
+        MoneyTerms locks = MoneyTerms.ofGrace((long) grace.days() * MoneyTerms.DAY);
         return new Network(id, locks, LedgerTerms.STANDARD);
     }
 
     /** Each parameter holds in every transaction that has it. Stored terms may have some that none has any more. */
     private static List<TransactionSpec> transactions(Map<String, Value> parameters) {
         List<TransactionSpec> compiled = new ArrayList<>();
-        ShippedTransactions.ofVersion(1).forEach(unused -> compiled.add(unused.compile()));
-        for (ShippedTransactions shipped : ShippedTransactions.ofVersion(3)) {
+
+        for (ShippedTransactions shipped : ShippedTransactions.values()) {
             ProtocolModel model = shipped.model();
             Map<String, Value> own = new TreeMap<>(parameters);
             own.keySet().removeIf(name -> !has(model, name));

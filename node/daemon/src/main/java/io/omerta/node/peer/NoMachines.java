@@ -20,9 +20,4 @@ public enum NoMachines implements ComputePort {
     public boolean isConnected(Hash session, PeerId provider) {
         return false;
     }
-
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return false;
-    }
 }

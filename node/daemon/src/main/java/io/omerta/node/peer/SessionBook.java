@@ -1,7 +1,5 @@
 package io.omerta.node.peer;
 
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
@@ -138,12 +136,6 @@ public final class SessionBook implements PeerObserver {
         }
         count(reason.label());
     }
-
-    @Override
-    public void learnt(GossipItem item) {}
-
-    @Override
-    public void proved(ConflictProof proof) {}
 
     /** Why a member list was last refused since this was last asked, if one was. */
     public Optional<String> takeListRefusal() {

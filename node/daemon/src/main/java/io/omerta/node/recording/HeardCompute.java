@@ -46,11 +46,6 @@ record HeardCompute(Heard heard, ComputePort port) implements ComputePort {
                 : OptionalLong.of(ByteBuffer.wrap(answer).getLong());
     }
 
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return truth(() -> port.confirmsMisuse(session, classification, evidence));
-    }
-
     private boolean truth(BooleanSupplier question) {
         return heard.hear(() -> new byte[] {(byte) (question.getAsBoolean() ? 1 : 0)})[0] != 0;
     }

@@ -15,13 +15,12 @@ final class Compaction implements AutoCloseable {
     private static final int HEAP_PARTS = 8;
 
     private final ShrinkingJournal.Draft draft;
-    private final long nowNanos;
+
     private boolean lacksHeapToThin;
 
     /** To be called between two inputs, when the journal holds all that the peer has written. */
     Compaction(ShrinkingJournal.Draft draft, Peer peer) {
         this.draft = draft;
-        this.nowNanos = 1_000_000 * peer.chain().head().timeMillis();
     }
 
     /**
@@ -31,8 +30,7 @@ final class Compaction implements AutoCloseable {
      * @param isCancelled is asked for each entry that is read
      */
     void finish(Peer.Setup setup, BooleanSupplier isCancelled) {
-        draft.add(new JournalThinning(setup)
-                .withoutLedger(until(isCancelled, draft.replaced()), nowNanos, this::hasHeapFor));
+        draft.add(new JournalThinning(setup).thinned(until(isCancelled, draft.replaced()), this::hasHeapFor));
         draft.commit();
     }
 

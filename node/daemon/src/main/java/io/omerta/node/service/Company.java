@@ -2,7 +2,6 @@ package io.omerta.node.service;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.udp.UdpMesh;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +19,7 @@ final class Company {
     static Recurring keep(LivePeer peer, UdpMesh mesh, Neighbours neighbours) {
         return new Recurring("company", FIRST, PERIOD, () -> {
             var unused = peer.look(known -> {
-                List<PeerId> needed = ProtocolV3.ledger(known).orElseThrow().neededPeers();
+                List<PeerId> needed = known.ledger().neededPeers();
                 needed.stream().filter(other -> !neighbours.areConnected(other)).forEach(other -> call(mesh, other));
                 return needed;
             });

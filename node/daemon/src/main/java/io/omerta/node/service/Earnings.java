@@ -12,8 +12,8 @@ import io.omerta.node.wallet.AccountJson;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.PastMoney;
 import io.omerta.protocol.peer.v3.AccountSummary;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.Turnover;
-import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.Hash;
@@ -74,7 +74,7 @@ public final class Earnings {
     }
 
     /** With what was paid before the network's base. */
-    static Sums sums(RunningNode node, V3Ledger ledger, AccountSummary account) {
+    static Sums sums(RunningNode node, PeerLedger ledger, AccountSummary account) {
         DealTally before = node.providing().earnings().deals();
         ToLongFunction<Hash> paidBefore = lock -> {
             Base.OpenLock open = ledger.node().history().terms().openLock(lock);

@@ -84,7 +84,7 @@ final class JournalCare implements AutoCloseable {
 
     void compactStopped() {
         try (ShrinkingJournal.Draft draft = journal.draft(this::report)) {
-            draft.add(new JournalThinning(self.get().apart()).withoutLedger(draft.replaced(), 0, bytes -> true));
+            draft.add(new JournalThinning(self.get().apart()).thinned(draft.replaced(), bytes -> true));
             draft.commit();
         } catch (JournalException e) {
             fail(e);

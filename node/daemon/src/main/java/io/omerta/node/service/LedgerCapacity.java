@@ -1,8 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) 
     private static final double WARNING_SHARE = 0.8;
 
     static LedgerCapacity of(Peer peer) {
-        V3Ledger ledger = ProtocolV3.ledger(peer).orElseThrow();
+        PeerLedger ledger = peer.ledger();
         return new LedgerCapacity(
                 ledger.heldLocks(),
                 ledger.accounts().count(),

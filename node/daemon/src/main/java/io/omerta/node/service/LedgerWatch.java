@@ -6,7 +6,6 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class LedgerWatch {
     boolean check(Peer peer) {
         try {
             // A whole check would read the history.
-            ProtocolV3.ledger(peer).orElseThrow().readings().checkSums().forEach(this::report);
+            peer.ledger().readings().checkSums().forEach(this::report);
         } catch (RuntimeException e) {
             report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e));
         }

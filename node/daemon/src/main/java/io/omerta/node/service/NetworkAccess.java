@@ -15,7 +15,6 @@ import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
@@ -193,16 +192,15 @@ final class NetworkAccess implements AutoCloseable {
     private void endRentals(Predicate<PeerId> isCutOff) {
         rentals.releaseAll(isCutOff);
         SessionBook book = node.peer().book();
-        ShippedTransactions closing = ShippedTransactions.CLOSING_V3;
+
         Set<SessionKey> stopped = new HashSet<>();
         Supplier<Stream<SessionKey>> closings = () -> book.machines().entrySet().stream()
                 .flatMap(each ->
-                        Parting.awaited(each.getKey(), each.getValue(), isCutOff.and(node::isConnected), closing)
-                                .stream());
+                        Parting.awaited(each.getKey(), each.getValue(), isCutOff.and(node::isConnected)).stream());
         waitWhile(CLOSING_PATIENCE, () -> {
             // In each round, since a lock that was being made begins its session meanwhile.
             book.machines().forEach((key, machine) -> {
-                List<SessionCommand> commands = Parting.commands(key, machine, isCutOff, closing);
+                List<SessionCommand> commands = Parting.commands(key, machine, isCutOff);
                 if (!commands.isEmpty()
                         && !stopped.contains(key)
                         && commands.stream().allMatch(node.peer()::command)) {

@@ -7,8 +7,8 @@ import io.omerta.node.database.StoreDump;
 import io.omerta.node.database.StoreFolders;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.Rebuild;
-import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -69,7 +69,7 @@ final class NodeHistory {
                     .equals(owner)) {
                 throw store.damaged("it is that of another node or network");
             }
-            V3Ledger unused = ledgerOn(store);
+            PeerLedger unused = ledgerOn(store);
             return store;
         } catch (RuntimeException e) {
             store.close();
@@ -77,7 +77,7 @@ final class NodeHistory {
         }
     }
 
-    private V3Ledger ledgerOn(DiskStore store) {
+    private PeerLedger ledgerOn(DiskStore store) {
         return self.ledgerOn(store).open(self.identity(), MoneyObserver.none());
     }
 

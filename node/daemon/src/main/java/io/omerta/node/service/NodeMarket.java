@@ -14,7 +14,6 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.session.NodeIdentity;
@@ -112,7 +111,7 @@ final class NodeMarket {
             daily.reset();
             return;
         }
-        Optional<DailyPrice.Reading> due = peer.look(own -> ProtocolV3.ledger(own)
+        Optional<DailyPrice.Reading> due = peer.look(own -> Optional.of(own.ledger())
                         .filter(daily::isDue)
                         .map(ledger -> DailyPrice.Reading.of(ledger, grantMicros(own))))
                 .join();
@@ -133,7 +132,7 @@ final class NodeMarket {
     private static Predicate<PeerId> admitted(Peer peer) {
         Membership list = peer.members();
         PeerId self = peer.chain().owner();
-        List<PeerId> anchors = ProtocolV3.ledger(peer).orElseThrow().anchors();
+        List<PeerId> anchors = peer.ledger().anchors();
         return provider ->
                 list.number() == 0 || list.isListed(provider) || provider.equals(self) || anchors.contains(provider);
     }

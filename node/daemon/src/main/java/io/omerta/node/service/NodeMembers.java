@@ -7,10 +7,8 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +105,7 @@ final class NodeMembers {
                             + " signs it; ask its owner to run this command")
                     .orElse(NO_STEWARD));
         }
-        return frozen(list)
-                .or(() -> node.look(
-                        peer -> peer.memberNode().flatMap(members -> members.refusal(command, peer.chain()))));
+        return frozen(list).or(() -> node.look(peer -> peer.memberNode().refusal(command, peer.chain())));
     }
 
     private static Optional<String> frozen(Membership list) {
@@ -166,7 +162,7 @@ final class NodeMembers {
 
     /** A warning if peers contradict a handover. */
     Optional<String> fork() {
-        return node.look(peer -> peer.memberNode().map(MemberNode::forked))
+        return node.look(peer -> Optional.of(peer.memberNode().forked()))
                 .map(neighbours -> Stream.concat(neighbours.stream(), node.access().contradicting().stream())
                         .distinct()
                         .toList())
@@ -179,9 +175,9 @@ final class NodeMembers {
 
     /** Anybody can claim a steward, so only trusted neighbours are reported. */
     private Optional<String> otherSteward(Membership list) {
-        List<PeerId> others = node.look(peer -> ProtocolV3.ledger(peer).orElseThrow().neededPeers().stream()
+        List<PeerId> others = node.look(peer -> peer.ledger().neededPeers().stream()
                 .filter(witness -> peer.memberNode()
-                        .flatMap(members -> members.appointmentOf(witness))
+                        .appointmentOf(witness)
                         .filter(theirs -> !Optional.of(theirs).equals(list.appointment()))
                         .isPresent())
                 .toList());

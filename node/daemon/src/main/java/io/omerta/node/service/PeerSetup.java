@@ -11,7 +11,7 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.session.SessionLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class PeerSetup {
                 inProtocol,
                 folder.chainOf(inProtocol).withArchive(new ChainArchive(folder.root(), identity.peerId())),
                 terms,
-                NodeLimits.V3,
+                SessionLimits.OF_NODE,
                 Introductions.of(identity.peerId(), terms, folder),
                 config.get(ConfigKey.MACHINES_PRICE),
                 config.get(ConfigKey.FORGIVEN_PERCENT),

@@ -27,8 +27,7 @@ import io.omerta.node.wallet.PastMoney;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -221,7 +220,7 @@ public final class RunningNode implements AutoCloseable {
     /** Of two nodes with one identity the later one ends, being the copy. */
     private void meetTwin(Neighbours.Twin twin) {
         var unused = peer.look(known -> {
-            V3Ledger own = ProtocolV3.ledger(known).orElseThrow();
+            PeerLedger own = known.ledger();
             if (twin.beganMillis() < beganMillis
                     && twin.isBelieved(neighbours.connected(), neighbour -> own.belief()
                             .believedMicros(neighbour, own.nowSeconds()))) {
@@ -234,7 +233,7 @@ public final class RunningNode implements AutoCloseable {
     }
 
     private CompletableFuture<Long> weightMicros(PeerId neighbour) {
-        return peer.look(known -> ProtocolV3.ledger(known).orElseThrow().weightMicros(neighbour));
+        return peer.look(known -> known.ledger().weightMicros(neighbour));
     }
 
     private void serveLedger() {

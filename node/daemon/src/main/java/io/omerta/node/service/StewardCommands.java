@@ -90,8 +90,7 @@ final class StewardCommands {
         if (!list.isListed(successor)) {
             throw new NodeRefusedException(name + " is not on the member list; run \"omerta node admit\" for it first");
         }
-        if (!node.look(peer -> peer.memberNode().flatMap(own -> own.appointmentOf(successor)))
-                .equals(list.appointment())) {
+        if (!node.look(peer -> peer.memberNode().appointmentOf(successor)).equals(list.appointment())) {
             node.call(successor);
             throw new NodeRefusedException(NOT_HANDED_OVER + ", because " + name
                     + (node.isConnected(successor)

@@ -10,7 +10,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.peer.RestoredJournal;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ final class V3Folder {
             if (repair == null) {
                 start.log().warn("this folder was copied or restored: the node fetches what it has missed");
             }
-            V3Setup.markRestored(own, known);
+            LedgerSetup.markRestored(own, known);
             own.commit();
             journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }

@@ -2,9 +2,8 @@ package io.omerta.node.service;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.wallet.LedgerReport;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.v3.Finality;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -29,13 +28,13 @@ final class V3Metrics implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         return node.peer()
-                .look(peer -> ProtocolV3.ledger(peer).map(this::read).orElseGet(MetricSnapshots::new))
+                .look(peer -> read(peer.ledger()))
                 .exceptionally(busy -> new MetricSnapshots())
                 .completeOnTimeout(new MetricSnapshots(), PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
-    private MetricSnapshots read(V3Ledger ledger) {
+    private MetricSnapshots read(PeerLedger ledger) {
         LedgerReport report = LedgerReport.of(ledger, node.peer().nowMillis());
         Finality finality = report.finality();
         return new MetricSnapshots(
@@ -63,7 +62,7 @@ final class V3Metrics implements MultiCollector {
                 refusals(ledger));
     }
 
-    private static CounterSnapshot refusals(V3Ledger ledger) {
+    private static CounterSnapshot refusals(PeerLedger ledger) {
         CounterSnapshot.Builder counter = CounterSnapshot.builder()
                 .name("omerta_statement_refusals")
                 .help("Statements that the ledger did not take");

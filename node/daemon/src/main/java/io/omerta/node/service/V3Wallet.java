@@ -11,8 +11,8 @@ import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.v3.AccountSummary;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.Transfer;
-import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -158,7 +158,7 @@ final class V3Wallet {
     }
 
     /** Those with most at risk first. */
-    private List<Limit> limits(V3Ledger ledger, List<Wallet.Trusted> earned, List<PeerId> listed) {
+    private List<Limit> limits(PeerLedger ledger, List<Wallet.Trusted> earned, List<PeerId> listed) {
         Map<PeerId, Wallet.Trusted> peers = new LinkedHashMap<>();
         earned.forEach(trusted -> peers.put(trusted.peer(), trusted));
         listed.forEach(peer -> peers.putIfAbsent(peer, new Wallet.Trusted(peer, 0, 0, false, false, 0)));
@@ -170,7 +170,7 @@ final class V3Wallet {
                 .toList();
     }
 
-    private static Limit limit(V3Ledger ledger, Wallet.Trusted earned) {
+    private static Limit limit(PeerLedger ledger, Wallet.Trusted earned) {
         PeerId peer = earned.peer();
         boolean isByOwner = ledger.readings().hasOwnLimit(peer);
         long riskMicros = ledger.node().serving().memberRiskMicros(peer);

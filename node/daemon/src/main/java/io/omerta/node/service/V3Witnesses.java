@@ -9,7 +9,7 @@ import io.omerta.node.wallet.LedgerText;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.v3.Finality;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.PeerId;
@@ -110,10 +110,10 @@ final class V3Witnesses {
             }
         }
         Membership list = members.membership();
-        List<PeerId> removed = ledger.read(V3Ledger::removedWitnesses);
+        List<PeerId> removed = ledger.read(PeerLedger::removedWitnesses);
         List<PeerId> fit = Stream.concat(
                         listedOf(present).stream(),
-                        ledger.read(V3Ledger::listedNeighbours).stream()
+                        ledger.read(PeerLedger::listedNeighbours).stream()
                                 .filter(peer -> list.mayHaveGrant(peer) && !removed.contains(peer)))
                 .filter(peer -> !leaving.contains(peer))
                 .distinct()

@@ -1,9 +1,9 @@
 package io.omerta.node.wallet;
 
 import io.omerta.protocol.peer.v3.Finality;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.Readings;
 import io.omerta.protocol.peer.v3.Transfer;
-import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record LedgerReport(
         long debtMicros,
         SortedMap<PeerId, Integer> floods) {
     /** Call it between two inputs. */
-    public static LedgerReport of(V3Ledger ledger, long nowMillis) {
+    public static LedgerReport of(PeerLedger ledger, long nowMillis) {
         Readings readings = ledger.readings();
         return new LedgerReport(
                 nowMillis,

@@ -69,7 +69,7 @@ class KilledNodeTest {
     /** What ends in hours ends in seconds, or is waited for as long. */
     private static Map<String, Value> hurried() {
         TreeMap<String, Value> values = new TreeMap<>();
-        for (String wait : List.of("LAST_WAIT", "SLOW_RETRY", "CLOSED_FOR", "SIGNED_FOR", "ANSWERED_FOR")) {
+        for (String wait : List.of("LAST_WAIT", "SLOW_RETRY", "CLOSED_FOR", "ANSWERED_FOR")) {
             values.put(wait, new Value.Int(3_000));
         }
         for (String wait : List.of("START_SOON", "PAUSE_MAX", "OFFER_LIFE", "MACHINE_TIMEOUT")) {

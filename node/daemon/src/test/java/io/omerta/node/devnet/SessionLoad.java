@@ -21,8 +21,6 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.Anchors;
-import io.omerta.protocol.peer.NodeLimits;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionLimits;
@@ -165,8 +163,8 @@ public final class SessionLoad {
         members.add(new Member(Devnet.name(members.size()), identity.peerId(), peer));
     }
 
-    private static PeerLimits limits() {
-        return NodeLimits.V3.with(new SessionLimits(8_192, true, 4_096, 256, 4_096, 512 << 10, 256 << 10));
+    private static SessionLimits limits() {
+        return new SessionLimits(8_192, true, 4_096, 256, 4_096, 512 << 10, 256 << 10);
     }
 
     private void measure(int rounds) throws Exception {

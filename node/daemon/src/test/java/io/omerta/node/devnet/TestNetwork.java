@@ -17,8 +17,8 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.Anchors;
-import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
@@ -62,7 +62,7 @@ public final class TestNetwork implements AutoCloseable {
                     identity(signers.get(i)),
                     founding.chains().get(i),
                     founding.terms(),
-                    NodeLimits.V3,
+                    SessionLimits.OF_NODE,
                     believed,
                     2_000_000));
             open.add(new ArrayList<>());

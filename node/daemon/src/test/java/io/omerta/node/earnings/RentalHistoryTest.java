@@ -125,7 +125,7 @@ class RentalHistoryTest {
                 List.of(rental(0, Direction.LENT, 5, 9, 7, false)),
                 file.rentals().latest(9));
         assertEquals(new Time(9, 0), file.rentals().on(DAY));
-        assertEquals(new Trade(8, 11, 3), file.deals().income());
+        assertEquals(new Trade(8, 11, 3), file.deals().income(lock -> Long.MAX_VALUE));
     }
 
     @Test

@@ -45,10 +45,9 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.peer.NodeLimits;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.store.HeapStore;
@@ -211,7 +210,7 @@ final class RentingPair implements AutoCloseable {
                             ByteString.of(signer.peerId().toByteArray())),
                     Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()),
                     terms,
-                    NodeLimits.V3,
+                    SessionLimits.OF_NODE,
                     new TreeMap<>(Map.of(
                             signers.get(node == PROVIDER ? CONSUMER : PROVIDER).peerId(), 100_000_000L)),
                     node == PROVIDER ? 1 : PRICE));
@@ -379,9 +378,8 @@ final class RentingPair implements AutoCloseable {
 
     /** The sum of the closings that the provider has signed; -1 while a lock is open. */
     long earnedMicros() {
-        List<Wallet.Deal> deals = peers[PROVIDER]
-                .look(peer -> ProtocolV3.ledger(peer).orElseThrow().wallet().deals())
-                .join();
+        List<Wallet.Deal> deals =
+                peers[PROVIDER].look(peer -> peer.ledger().wallet().deals()).join();
         return deals.stream().anyMatch(deal -> deal.step() == Wallet.Step.OPEN)
                 ? -1
                 : deals.stream().mapToLong(Wallet.Deal::claimedMicros).sum();
@@ -492,11 +490,6 @@ final class RentingPair implements AutoCloseable {
         @Override
         public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
             return landlord.promisedPrice(session, consumer);
-        }
-
-        @Override
-        public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-            return false;
         }
     }
 }

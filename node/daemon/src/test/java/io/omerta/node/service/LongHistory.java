@@ -7,8 +7,8 @@ import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.peer.v3.V3Ledger;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
@@ -56,7 +56,8 @@ final class LongHistory {
         Identity steward = accounts.get(0);
         long nowMillis = System.currentTimeMillis();
         try (DiskStore store = DiskStore.open(folder.root())) {
-            V3Ledger ledger = V3Setup.of(reader, store, steward.id, 0).open(self.identity(), MoneyObserver.none());
+            PeerLedger ledger =
+                    LedgerSetup.of(reader, store, steward.id, 0).open(self.identity(), MoneyObserver.none());
             ledger.node().fallSilent();
             Runnable deliver = () -> {
                 ledger.node().links().takeAgain(signed, nowMillis);

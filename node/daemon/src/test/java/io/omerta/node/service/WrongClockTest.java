@@ -14,7 +14,6 @@ import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.SessionCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -84,8 +83,7 @@ class WrongClockTest {
         node.peer().command(new SessionCommand.Record(head.toBody()));
         return ahead(1_000_000
                 * node.look(peer -> Math.max(
-                        peer.chain().head().timeMillis(),
-                        1_000 * ProtocolV3.ledger(peer).orElseThrow().nowSeconds())));
+                        peer.chain().head().timeMillis(), 1_000 * peer.ledger().nowSeconds())));
     }
 
     @Test

@@ -89,10 +89,6 @@ public record Block(PeerId owner, long height, Hash previous, long timeMillis, S
         return header(owner, height, previous, timeMillis, body, hasher);
     }
 
-    public SignedHeader signedHeader(Hasher hasher) {
-        return new SignedHeader(header(hasher), signature);
-    }
-
     /** Length of the canonical encoding. */
     public int encodedBytes() {
         return FRAME_BYTES

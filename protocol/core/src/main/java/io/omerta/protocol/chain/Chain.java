@@ -252,19 +252,6 @@ public final class Chain {
     }
 
     /**
-     * This chain without what a finality checkpoint makes superfluous: all blocks before the one that it states.
-     *
-     * @throws IllegalArgumentException if that block is not in this chain
-     */
-    public Chain pruned(FinalityStatement finality) {
-        if (!contains(finality.block())) {
-            throw new IllegalArgumentException("the block at height "
-                    + finality.block().height() + " of the finality checkpoint is not in this chain");
-        }
-        return from(finality.block().height());
-    }
-
-    /**
      * This chain without the blocks before one.
      *
      * @throws IllegalArgumentException if there is none at that height

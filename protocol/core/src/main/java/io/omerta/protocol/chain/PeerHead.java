@@ -15,7 +15,6 @@ import io.omerta.protocol.wire.Value;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The head of another peer's chain, as a peer records it in its own: the body of a block of type {@link #TYPE_NAME}. What
@@ -31,17 +30,6 @@ public record PeerHead(Checkpoint head, long timeMillis) {
     private static final StructShape SHAPE = StructShape.of(TYPE_NAME, "peer", "hash", "height", "timestamp");
     private static final TypedCodec CODEC =
             new TypedCodec(TYPE_NAME, new TypeDescriptor.StructOf(SHAPE, List.of(PEER_ID, HASH, UINT, TIMESTAMP)));
-
-    /**
-     * Whether a head is worth a block: it is not the one recorded last, and that was at least some time ago. Keeps a chain
-     * from growing with the chatter of its neighbours.
-     *
-     * @param recorded of the same peer, or null if there is none
-     * @param intervalMillis shortest time between two records of one peer
-     */
-    public static boolean isDue(@Nullable PeerHead recorded, Checkpoint seen, long nowMillis, long intervalMillis) {
-        return recorded == null || (!recorded.head.equals(seen) && nowMillis - recorded.timeMillis >= intervalMillis);
-    }
 
     /** The record in a block, if the block is of this type. */
     public static Optional<PeerHead> in(Block block) {

@@ -13,8 +13,6 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Some identities and what they sign, for tests. */
 public final class Neighbours {
@@ -58,10 +56,6 @@ public final class Neighbours {
         return grown;
     }
 
-    public SignedHeader head(Chain chain) {
-        return chain.head().signedHeader(hasher);
-    }
-
     /** All blocks of a short chain, verified. */
     public VerifiedSegment verified(Chain chain) {
         ChainSegment segment = chain.page(chain.firstHeight(), chain.height());
@@ -72,25 +66,6 @@ public final class Neighbours {
         SegmentVerdict verdict = segments.verify(segment, anchor);
         return assertInstanceOf(SegmentVerdict.Valid.class, verdict, verdict::toString)
                 .segment();
-    }
-
-    /** Signatures of the identities from 1 up to a number over a hash. */
-    public QuorumCertificate certificate(Hash message, int signers) {
-        List<QuorumCertificate.Endorsement> endorsements = new ArrayList<>();
-        for (int i = 1; i <= signers; i++) {
-            endorsements.add(
-                    new QuorumCertificate.Endorsement(peer(i), signer(i).sign(message)));
-        }
-        return QuorumCertificate.of(endorsements);
-    }
-
-    /** The cabal of the identities from 1 up to a number. */
-    public Cabal cabal(int members) {
-        List<PeerId> peers = new ArrayList<>();
-        for (int i = 1; i <= members; i++) {
-            peers.add(peer(i));
-        }
-        return Cabal.of(peers);
     }
 
     /** The record in an encoding that must be readable. */

@@ -1,8 +1,6 @@
 package io.omerta.protocol.chain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
@@ -12,7 +10,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PeerHeadsTest {
-    private static final long INTERVAL_MILLIS = 60_000;
 
     private final Neighbours neighbours = new Neighbours();
     private final Checkpoint early = neighbours.chain(2, 3, 0).checkpoint();
@@ -20,23 +17,6 @@ class PeerHeadsTest {
 
     private Chain recorded(Chain chain, PeerHead head) {
         return chain.append(head.toBody(), head.timeMillis(), neighbours.signer(1), neighbours.hasher);
-    }
-
-    @Test
-    void firstHeadOfAPeerIsDue() {
-        assertTrue(PeerHead.isDue(null, early, 0, INTERVAL_MILLIS));
-    }
-
-    @Test
-    void sameHeadIsNeverDueAgain() {
-        assertFalse(PeerHead.isDue(new PeerHead(early, 0), early, 10 * INTERVAL_MILLIS, INTERVAL_MILLIS));
-    }
-
-    @Test
-    void newHeadIsDueAfterTheInterval() {
-        PeerHead recorded = new PeerHead(early, 1_000);
-        assertFalse(PeerHead.isDue(recorded, late, 1_000 + INTERVAL_MILLIS - 1, INTERVAL_MILLIS));
-        assertTrue(PeerHead.isDue(recorded, late, 1_000 + INTERVAL_MILLIS, INTERVAL_MILLIS));
     }
 
     @Test

@@ -9,6 +9,19 @@ import java.util.List;
  * result, because witnesses are drawn and locks are signed by it.
  */
 public interface ChainTrust {
+    /** No chain shows any: a node's trust is in its ledger. */
+    ChainTrust NONE = new ChainTrust() {
+        @Override
+        public long ownerMilli(List<Block> blocks) {
+            return 0;
+        }
+
+        @Override
+        public long peerMilli(List<Block> blocks, PeerId peer) {
+            return 0;
+        }
+    };
+
     /** Trust in the owner of the chain, thousandths, at least 0. */
     long ownerMilli(List<Block> blocks);
 

@@ -1,4 +1,4 @@
-/** What sessions of every protocol version read about accounts. The rules of v1 are in {@code v1.account}. */
+/** What a chain says of its owner, for the built-in function {@code CHAIN_STATE_AT}. */
 @NullMarked
 package io.omerta.protocol.account;
 

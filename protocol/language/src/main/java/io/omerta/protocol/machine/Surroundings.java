@@ -70,11 +70,6 @@ public interface Surroundings {
      */
     Value ask(Builtin builtin, List<Value> arguments);
 
-    /** True only if {@code READ(peer, "head_hash")} has an answer, and need not be asked; false is always right. */
-    default boolean surelyKnows(PeerId peer) {
-        return false;
-    }
-
     /** The result of a native function; {@link Value.Absent} for {@code null}. */
     Value call(NativeModel function, List<Value> arguments);
 }

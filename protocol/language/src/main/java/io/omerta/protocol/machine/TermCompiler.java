@@ -167,8 +167,8 @@ final class TermCompiler {
         return switch (term.operator()) {
             case OR -> new TruthNode.Or(left, right, term.span());
             case AND -> new TruthNode.And(left, right, term.span());
-            case EQUAL -> KnownPeerNode.orEquality(left, right, true, term.span());
-            case NOT_EQUAL -> KnownPeerNode.orEquality(left, right, false, term.span());
+            case EQUAL -> new TruthNode.Equality(left, right, true, term.span());
+            case NOT_EQUAL -> new TruthNode.Equality(left, right, false, term.span());
             case LESS, GREATER, LESS_EQUAL, GREATER_EQUAL -> new TruthNode.Order(
                     term.operator(), left, right, term.span());
             case ADD -> term.type() instanceof Type.ListOf

@@ -5,7 +5,6 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainGap;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +28,9 @@ public final class ChainArchiving {
     /**
      * A journal that restores the same host, given the archive.
      *
-     * @param needed tells which blocks of a chain stay in the journal too
+     * @param isNeeded tells which blocks stay in the journal too
      */
-    public static List<byte[]> archived(
-            SessionHost.Setup setup, List<byte[]> journal, Function<Chain, Predicate<Block>> needed) {
+    public static List<byte[]> archived(SessionHost.Setup setup, List<byte[]> journal, Predicate<Block> isNeeded) {
         SessionHost host = new SessionHost(setup, SessionObserver.none());
         List<Stretch> stretches = new ArrayList<>(List.of(new Stretch()));
         long archivedHeight = -1;
@@ -57,7 +55,7 @@ public final class ChainArchiving {
         if (unarchived.size() < BLOCKS_MIN || !chain.archive().write(unarchived)) {
             return journal;
         }
-        Predicate<Block> isNeeded = needed.apply(chain);
+
         return stretches.stream()
                 .flatMap(stretch -> entries(stretch, isNeeded).stream())
                 .toList();

@@ -39,6 +39,11 @@ public final class JournalCompaction {
         return rewritten(steps, kept);
     }
 
+    /** Whether any entry depends on the rules of the transactions. What is left of ended sessions does not. */
+    public static boolean hasInputs(List<byte[]> journal) {
+        return journal.stream().anyMatch(entry -> HeldBlock.parse(entry) == null && Remainder.parse(entry) == null);
+    }
+
     /** A host remembers only the last ended sessions. Those before the end of the journal and before each kept input suffice. */
     private static void dropForgottenSessions(List<Step> steps, Set<SessionKey> kept, int rememberedMax) {
         int room = rememberedMax;

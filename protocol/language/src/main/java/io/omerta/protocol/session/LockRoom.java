@@ -3,12 +3,12 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.wire.PeerId;
 
 /**
- * Room beyond the {@link SessionLimits} for machines that look after a lock of version 2. Whoever rents or lends many machines asks
- * the same few witnesses, meters and keepers for each, and these stay for an hour or more. Who fills it takes nothing from the
+ * Room beyond the {@link SessionLimits} for machines that look after a lock. Whoever rents or lends many machines asks
+ * the same few meters for each, and these stay for an hour or more. Who fills it takes nothing from the
  * room that everybody has.
  */
 final class LockRoom {
-    /** A witness signs 30 locks of an account within a minute, and remembers each for an hour. */
+    /** A meter takes 30 locks of an account within a minute, each for an hour or more. */
     private static final int PER_PEER_MAX = 2048;
 
     private static final int MACHINES_MAX = 4 * PER_PEER_MAX;

@@ -1,11 +1,9 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.account.ChainStates;
-import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainReference;
-import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -20,14 +18,11 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
-import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 
 /** What a machine of a node may ask, during one input. */
 final class NodeSurroundings implements Surroundings {
@@ -35,14 +30,10 @@ final class NodeSurroundings implements Surroundings {
     record Shared(
             NodeIdentity identity,
             OwnChain chain,
-            PeerKnowledge knowledge,
             NativeLibrary natives,
             SegmentReader segments,
             ChainStates states,
             SessionLimits limits) {}
-
-    /** Some of them have to fit into one entry of the journal, with the message that asks for them. */
-    private static final int STATE_BYTES_MAX = 128 << 10;
 
     private static final HashDomain NONCE = HashDomain.of("omerta.nonce");
 
@@ -144,7 +135,7 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public Value ask(Builtin builtin, List<Value> arguments) {
         return switch (builtin) {
-            case READ -> turn.answers.answer(() -> read((PeerId) arguments.get(0), ((Text) arguments.get(1)).text()));
+            case READ -> turn.answers.answer(() -> Value.Absent.INSTANCE);
             case CHAIN_HEAD -> chain().checkpoint().hash();
             case CHAIN_CONTAINS, CHAIN_CONTAINS_HASH -> new Value.Bool(
                     contains(arguments.get(0), (Hash) arguments.get(1)));
@@ -156,12 +147,6 @@ final class NodeSurroundings implements Surroundings {
         };
     }
 
-    /** Where there is a journal, the answer belongs into it. */
-    @Override
-    public boolean surelyKnows(PeerId peer) {
-        return turn.answers == Answers.UNKEPT && node.knowledge().hasView(peer);
-    }
-
     private Chain chain() {
         return node.chain().chain();
     }
@@ -171,9 +156,7 @@ final class NodeSurroundings implements Surroundings {
             return node.chain().contains(hash);
         }
         ChainReference reference = ChainReference.of(segment);
-        return reference == null
-                ? node.segments().upTo(segment, hash).isPresent()
-                : isTrue(() -> node.knowledge().referred(reference, hash).isPresent());
+        return reference == null ? node.segments().upTo(segment, hash).isPresent() : isReferredChainKnown();
     }
 
     private boolean isVerified(ByteString segment, PeerId owner) {
@@ -183,17 +166,12 @@ final class NodeSurroundings implements Surroundings {
                         .read(segment)
                         .filter(read -> read.owner().equals(owner))
                         .isPresent()
-                : reference.head().owner().equals(owner)
-                        && isTrue(() -> node.knowledge()
-                                .referred(reference, reference.head().hash())
-                                .isPresent());
+                : reference.head().owner().equals(owner) && isReferredChainKnown();
     }
 
-    /** What the node knows of others' chains is not in the journal, other than what it answered. */
-    private boolean isTrue(BooleanSupplier question) {
-        return turn.answers
-                .answer(() -> new Value.Bool(question.getAsBoolean()))
-                .equals(Value.Bool.TRUE);
+    /** A node holds no chain but its own. One of an earlier release did, and its journal has the answers. */
+    private boolean isReferredChainKnown() {
+        return turn.answers.answer(() -> Value.Bool.FALSE).equals(Value.Bool.TRUE);
     }
 
     /** The blocks themselves, or a reference to them if they are too many for a message. */
@@ -216,16 +194,7 @@ final class NodeSurroundings implements Surroundings {
         ChainReference reference = ChainReference.of(segment);
         return reference == null
                 ? state(node.segments().upTo(segment, hash), hash)
-                : turn.answers.answer(() -> ofJournal(state(node.knowledge().referred(reference, hash), hash)));
-    }
-
-    private static Value ofJournal(Value answer) {
-        int bytes = answer.encodedBytes();
-        if (bytes > STATE_BYTES_MAX) {
-            throw new UnanswerableException(
-                    "the state of the chain has " + bytes + " bytes, at most " + STATE_BYTES_MAX + " are written down");
-        }
-        return answer;
+                : turn.answers.answer(() -> state(Optional.empty(), hash));
     }
 
     private Value state(Optional<List<Block>> blocks, Hash hash) {
@@ -239,25 +208,5 @@ final class NodeSurroundings implements Surroundings {
             throw new UnanswerableException("the own chain lacks the block " + hash);
         }
         return blocks;
-    }
-
-    private Value read(PeerId peer, String key) {
-        Optional<PeerView> view = node.knowledge().view(peer);
-        Optional<Value> answer =
-                switch (key) {
-                    case "head_hash" -> view.map(known -> known.checkpoint().hash());
-                    case "head_height" -> view.map(
-                            known -> new Value.Int(known.checkpoint().height()));
-                    case "age" -> view.map(known -> new Value.Int(known.ageMillis(nowMillis())));
-                    case "last_contact" -> view.map(known -> new Value.Timestamp(known.lastContactMillis()));
-                    case "balance" -> number(node.knowledge().balanceMicros(peer));
-                    case "trust" -> number(node.knowledge().trustMilli(peer));
-                    default -> Optional.empty();
-                };
-        return answer.orElse(Value.Absent.INSTANCE);
-    }
-
-    private static Optional<Value> number(OptionalLong number) {
-        return number.isPresent() ? Optional.of(new Value.Int(number.getAsLong())) : Optional.empty();
     }
 }

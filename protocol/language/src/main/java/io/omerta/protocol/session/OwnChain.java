@@ -1,21 +1,13 @@
 package io.omerta.protocol.session;
 
-import io.omerta.protocol.account.HeldFunds;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.health.LastChecks;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +20,6 @@ public final class OwnChain {
     /** The chain up to each block, by the hash of that, which no other peer chooses. */
     private Slots<Chain> beginnings = new Slots<>();
 
-    private final TreeMap<PeerId, List<PeerHead>> heads = new TreeMap<>();
-    private final HeldFunds held = new HeldFunds();
-    private final LastChecks lastChecks = new LastChecks();
     private Chain chain;
 
     /** Height of the first block that is not among the beginnings: they are entered as far as a search needs. */
@@ -42,9 +31,6 @@ public final class OwnChain {
         this.signer = signer;
         this.hasher = hasher;
         this.entered = chain.firstHeight();
-        for (long height = chain.firstHeight(); height <= chain.height(); height++) {
-            index(Objects.requireNonNull(chain.blockAt(height)));
-        }
     }
 
     /** The chain as it is now. */
@@ -52,33 +38,19 @@ public final class OwnChain {
         return chain;
     }
 
-    /** What this node has promised to witness of others' funds. */
-    public HeldFunds held() {
-        return held;
-    }
-
-    /** The checks of others that this node has taken part in. */
-    public LastChecks lastChecks() {
-        return lastChecks;
-    }
-
     void append(Struct body, long nowMillis) {
         chain = chain.append(body, nowMillis, signer, hasher);
         entered = Math.max(entered, chain.firstHeight());
-        index(chain.head());
     }
 
     void skipTo(Block block) {
         chain = chain.skipTo(block, hasher);
-        index(block);
     }
 
-    /** Sessions of protocol v1 search the whole chain, and must find the same after a compaction as before. */
+    /** A transaction that searches the whole chain must find the same after a compaction as before. */
     private void loadArchived() {
         if (chain.linkedHeight() > chain.firstHeight()) {
             chain = chain.loaded(hasher);
-            heads.clear();
-            chain.heldFrom(0).forEach(this::indexHead);
         }
         entered = Math.max(entered, chain.linkedHeight());
     }
@@ -89,17 +61,6 @@ public final class OwnChain {
         if (beginnings.size() > 0) {
             beginnings = new Slots<>();
         }
-    }
-
-    private void indexHead(Block block) {
-        PeerHead.in(block).ifPresent(head -> heads.computeIfAbsent(head.head().owner(), peer -> new ArrayList<>())
-                .add(head));
-    }
-
-    private void index(Block block) {
-        indexHead(block);
-        held.observe(block);
-        lastChecks.observe(block);
     }
 
     /** The chain as it was when it ended in the block of a hash, or null if no such block is kept. */
@@ -127,31 +88,6 @@ public final class OwnChain {
     /** Whether a block of that hash is kept. */
     public boolean contains(Hash hash) {
         return endingIn(hash) != null;
-    }
-
-    /** The height of the kept block of a hash. */
-    public OptionalLong heightOf(Hash hash) {
-        Chain found = endingIn(hash);
-        return found == null ? OptionalLong.empty() : OptionalLong.of(found.height());
-    }
-
-    /** The peers whose heads are recorded, in rising order. */
-    public List<PeerId> recordedPeers() {
-        return List.copyOf(heads.keySet());
-    }
-
-    /** The newest head of a peer that was recorded at a time or before. */
-    public Optional<PeerHead> recordedHead(PeerId peer, long notAfterMillis) {
-        if (notAfterMillis < Long.MAX_VALUE) {
-            loadArchived();
-        }
-        List<PeerHead> recorded = heads.getOrDefault(peer, List.of());
-        for (int i = recorded.size() - 1; i >= 0; i--) {
-            if (recorded.get(i).timeMillis() <= notAfterMillis) {
-                return Optional.of(recorded.get(i));
-            }
-        }
-        return Optional.empty();
     }
 
     /** The blocks up to that of a hash, or null if there is none. */

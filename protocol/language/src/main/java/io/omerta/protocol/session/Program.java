@@ -33,14 +33,8 @@ final class Program {
     /** By the number of a message, its place among those that the same role sends. */
     final int[] placeAtSender;
 
-    /** From when on no machine of it begins. */
-    long overFromMillis = Long.MAX_VALUE;
-
     /** The role whose machines may use the {@link LockRoom}; empty if none may. */
     String roleForLocks = "";
-
-    /** The id of the earlier version whose triggers it takes; empty if there is none. */
-    String predecessor = "";
 
     private final List<MessageModel> messages;
     private final @Nullable Form[] forms;

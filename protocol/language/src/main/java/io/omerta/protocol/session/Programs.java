@@ -71,36 +71,11 @@ public final class Programs {
         return of(transactions, identity.hasher(), identity.verifier(), SEGMENTS_OF_ONE_NODE, MESSAGES_OF_ONE_NODE);
     }
 
-    /**
-     * The same, but no machine of these transactions begins from then on. Those that have begun go on by their rules, and
-     * what follows from them in other transactions begins as before.
-     */
-    public Programs overFrom(long timeMillis, List<String> transactions) {
-        for (Program program : programs) {
-            if (transactions.contains(program.id)) {
-                program.overFromMillis = timeMillis;
-            }
-        }
-        return this;
-    }
-
     /** The same, with more room for the machines of a role that looks after the locks of others. */
     public Programs withRoomForLocks(String transaction, String role) {
         Program program = find(transaction);
         if (program != null) {
             program.roleForLocks = role;
-        }
-        return this;
-    }
-
-    /**
-     * The same, in which a later version takes the triggers and compositions that name an earlier one. So a transaction can be
-     * replaced without a new version of those that lead to it. It has no effect on nodes that run the earlier version too.
-     */
-    public Programs withSuccessor(String earlier, String later) {
-        Program program = find(later);
-        if (program != null) {
-            program.predecessor = earlier;
         }
         return this;
     }
@@ -160,16 +135,6 @@ public final class Programs {
             }
         }
         return null;
-    }
-
-    /** Like {@link #find}, or else the transaction's {@link #withSuccessor successor}. */
-    @Nullable
-    Program findOrSuccessor(String transaction) {
-        Program found = find(transaction);
-        for (int i = 0; found == null && i < programs.length; i++) {
-            found = transaction.equals(programs[i].predecessor) ? programs[i] : null;
-        }
-        return found;
     }
 
     EnvelopeWriter writer() {

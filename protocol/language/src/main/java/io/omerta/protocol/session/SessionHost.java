@@ -1,11 +1,8 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.HeldFunds;
-import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.envelope.Admission;
 import io.omerta.protocol.envelope.Mail;
@@ -30,7 +27,6 @@ import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +85,6 @@ public final class SessionHost implements Machine {
             Chain chain,
             Programs programs,
             PeerDirectory directory,
-            PeerKnowledge knowledge,
             ChainTrust trust,
             NativeLibrary natives,
             SessionLimits limits) {}
@@ -99,7 +94,6 @@ public final class SessionHost implements Machine {
         this.node = new NodeSurroundings.Shared(
                 identity,
                 new OwnChain(setup.chain(), identity.signer(), identity.hasher()),
-                setup.knowledge(),
                 setup.natives(),
                 setup.programs().segments(),
                 setup.programs().states(setup.trust()),
@@ -124,16 +118,6 @@ public final class SessionHost implements Machine {
     public void keepOnlyChainHead() {
         node.chain().keepOnlyHead();
         chain = node.chain().chain();
-    }
-
-    /** The head of a peer that the node's chain recorded last. */
-    public Optional<PeerHead> recordedHead(PeerId peer) {
-        return node.chain().recordedHead(peer, Long.MAX_VALUE);
-    }
-
-    /** What the node holds of others' funds as a witness. */
-    public HeldFunds held() {
-        return node.chain().held();
     }
 
     /** The machine of a session that has begun and not ended, or null. */
@@ -230,7 +214,7 @@ public final class SessionHost implements Machine {
     }
 
     /** The machines that have begun and not ended, or for which messages wait. */
-    Set<SessionKey> liveSessions() {
+    public Set<SessionKey> liveSessions() {
         return sessions.keys();
     }
 
@@ -316,7 +300,7 @@ public final class SessionHost implements Machine {
     }
 
     private Program.@Nullable Part part(String transaction, String role) {
-        Program program = programs.findOrSuccessor(transaction);
+        Program program = programs.find(transaction);
         return program == null ? null : program.part(role);
     }
 
@@ -335,8 +319,7 @@ public final class SessionHost implements Machine {
         SessionKey key = new SessionKey(part.program().id, id, part.role());
         if (sessions.isFinished(key)) {
             observer.refused(SessionRefusal.FINISHED, key);
-        } else if (!turn.answers.areEarlier() && turn.nowMillis() >= part.program().overFromMillis) {
-            observer.refused(SessionRefusal.OVER, key);
+
         } else {
             boolean isOfLock = part.role().equals(part.program().roleForLocks) && sessions.lockRoom.takes(opener);
             if (isOfLock || opener.equals(self) || sessions.hasRoomFor(opener)) {
@@ -414,7 +397,7 @@ public final class SessionHost implements Machine {
 
     private void trigger(Turn turn, SessionCommand.Trigger trigger) {
         SessionKey key = trigger.session();
-        Program program = programs.findOrSuccessor(key.transaction());
+        Program program = programs.find(key.transaction());
         if (program == null) {
             observer.refused(SessionRefusal.UNKNOWN_MACHINE, key);
             return;

@@ -26,6 +26,9 @@ public record SessionLimits(
     /** 256 sessions under way, 16 by one peer, 256 pending, 4,096 ended; 512 and 256 KiB. */
     public static final SessionLimits DEFAULT = new SessionLimits(256, true, 16, 256, 4096, 512 << 10, 256 << 10);
 
+    /** Of a live node with its default heap of 384 MiB, and of simulated full nodes. */
+    public static final SessionLimits OF_NODE = DEFAULT.withIdleBytes(4 << 20);
+
     /** Without a bound on messages that move no machine. */
     public SessionLimits(
             int sessionsMax,
@@ -62,11 +65,5 @@ public record SessionLimits(
                 messageBytesMax,
                 segmentBytesMax,
                 idleBytesMax);
-    }
-
-    /** The same for a node whose peers know all chains: its messages refer to its own, and carry none of it. */
-    public SessionLimits referring() {
-        return new SessionLimits(
-                sessionsMax, openingsGiveWay, perPeerMax, pendingMax, finishedMax, messageBytesMax, 0, idleBytesMax);
     }
 }

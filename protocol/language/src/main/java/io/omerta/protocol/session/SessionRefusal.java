@@ -10,8 +10,6 @@ public enum SessionRefusal {
     UNKNOWN_MACHINE("no such transaction or role"),
     /** It is for whichever machine of a session there is, and there is none. */
     NO_SESSION("no such session"),
-    /** It would begin a session of an earlier version, of which none begins any more. */
-    OVER("sessions of this version begin no more"),
     /** It began no session, and is not kept for one. */
     NOTHING_BEGUN("begins no session"),
     /** The session has ended at this node. */

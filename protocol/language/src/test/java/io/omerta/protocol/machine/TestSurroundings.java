@@ -22,7 +22,6 @@ final class TestSurroundings implements Surroundings {
     long nowMillis = 1_000;
     Value answer = Value.Absent.INSTANCE;
     boolean answers = true;
-    boolean surelyKnows;
     int randomBytesMissing;
 
     /** Arguments of all questions about chains, peers and natives so far. */
@@ -90,11 +89,6 @@ final class TestSurroundings implements Surroundings {
     @Override
     public Value call(NativeModel function, List<Value> arguments) {
         return answered(arguments);
-    }
-
-    @Override
-    public boolean surelyKnows(PeerId peer) {
-        return surelyKnows;
     }
 
     private Value answered(List<Value> arguments) {

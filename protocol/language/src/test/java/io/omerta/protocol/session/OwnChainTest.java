@@ -10,7 +10,6 @@ import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class OwnChainTest {
         for (int i = 1; i <= 300; i++) {
             own.append(body, i);
             long height = 1 + random.nextLong(own.chain().height());
-            assertEquals(OptionalLong.of(height), own.heightOf(own.chain().hashAt(height)));
+            assertEquals(height, own.endingIn(own.chain().hashAt(height)).height());
             if (i % 50 == 0) {
                 assertFalse(own.contains(first.headHash()));
             }

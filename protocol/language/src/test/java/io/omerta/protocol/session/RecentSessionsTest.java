@@ -3,7 +3,6 @@ package io.omerta.protocol.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -23,7 +22,6 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -78,8 +76,7 @@ class RecentSessionsTest {
                         Chain.begin(0, signer, hasher),
                         programs,
                         peer -> OptionalInt.of(0),
-                        unasked(PeerKnowledge.class),
-                        unasked(ChainTrust.class),
+                        ChainTrust.NONE,
                         NativeLibrary.empty(),
                         SessionLimits.DEFAULT),
                 new SessionObserver() {
@@ -95,14 +92,6 @@ class RecentSessionsTest {
                         reached.add(reason.name());
                     }
                 });
-    }
-
-    private static <T> T unasked(Class<T> port) {
-        return port.cast(
-                Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
-                    assertEquals("equals", method.getName());
-                    return proxy == arguments[0];
-                }));
     }
 
     private static void trigger(SessionHost node, Effects effects, String role, String trigger, Value... arguments) {

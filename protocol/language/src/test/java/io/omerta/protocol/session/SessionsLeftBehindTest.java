@@ -3,58 +3,18 @@ package io.omerta.protocol.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.PeerKnowledge;
-import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.ChainSegment;
-import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SessionsLeftBehindTest {
-
-    /** What a node knows of others when it knows nobody. */
-    private static final class Nobody implements PeerKnowledge, ChainTrust {
-        @Override
-        public Optional<PeerView> view(PeerId peer) {
-            return Optional.empty();
-        }
-
-        @Override
-        public OptionalLong balanceMicros(PeerId peer) {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public OptionalLong trustMilli(PeerId peer) {
-            return OptionalLong.empty();
-        }
-
-        @Override
-        public Optional<ChainSegment> chainUpTo(PeerId owner, Hash head) {
-            return Optional.empty();
-        }
-
-        @Override
-        public long ownerMilli(List<Block> blocks) {
-            return 0;
-        }
-
-        @Override
-        public long peerMilli(List<Block> blocks, PeerId peer) {
-            return 0;
-        }
-    }
 
     static SessionHost.Setup setup() {
         SimulatedIdentities identities = new SimulatedIdentities(1);
@@ -65,8 +25,7 @@ class SessionsLeftBehindTest {
                 Chain.begin(0, self.signer(), self.hasher()),
                 Programs.of(List.of(), self),
                 peer -> OptionalInt.empty(),
-                new Nobody(),
-                new Nobody(),
+                ChainTrust.NONE,
                 NativeLibrary.empty(),
                 SessionLimits.DEFAULT);
     }

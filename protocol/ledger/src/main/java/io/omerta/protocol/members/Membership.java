@@ -136,7 +136,7 @@ public final class Membership {
         return isListed(peer) && !details.withoutGrant().contains(peer);
     }
 
-    /** The ledger's part of the list: empty before the first list, and in protocol v2. */
+    /** The ledger's part of the list: empty before the first list. */
     public ByteString extension() {
         return details.extensions();
     }
@@ -148,7 +148,7 @@ public final class Membership {
                 .toList();
     }
 
-    /** Those that were expelled or dropped, and not admitted since. They count as neither anchors nor jurors. */
+    /** Those that were expelled or dropped, and not admitted since. They are no anchors. */
     public List<PeerId> expelled() {
         return details.expelled();
     }

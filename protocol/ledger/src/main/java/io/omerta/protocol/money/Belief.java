@@ -1,12 +1,8 @@
 package io.omerta.protocol.money;
 
-import static io.omerta.protocol.money.Amounts.plus;
-
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -28,13 +24,11 @@ public final class Belief {
     /** How long something stays at risk that nobody gives back. */
     public static final long RISK_SECONDS = 30L * MoneyTerms.DAY;
 
-    /** Two groups of four witnesses of five have three in common: so many must lie for two locks that follow the same one. */
-    private static final int WITNESSES_IN_COMMON = 3;
-
     /**
      * What is at risk because of one lock.
      *
-     * @param knownMicros with each of the names, all of whom carry the whole of it
+     * @param names the consumer, or the provider that is paid ahead
+     * @param knownMicros with that peer
      * @param strangersMicros of the allowance for those whom this peer serves, or whom it pays ahead
      * @param isPaid whether this peer pays ahead; else it serves
      * @param isOwed whether the last name is the consumer, and the lock has added no trust yet
@@ -61,8 +55,6 @@ public final class Belief {
     private final Set<PeerId> nothing = new LinkedHashSet<>();
     private final LinkedHashMap<Hash, Risk> risks = new LinkedHashMap<>();
     private final Map<PeerId, Long> atRisk = new LinkedHashMap<>();
-    private Set<PeerId> suspended = Collections.emptySet();
-    private long changes;
     private long servedAtRisk;
     private long paidAtRisk;
     private long allowanceMicros;
@@ -88,7 +80,7 @@ public final class Belief {
     /** A payment between this peer and another that counts, either way; or what stands for one at the beginning. */
     public void deal(PeerId name, long micros, long nowSeconds) {
         if (micros > 0) {
-            changes++;
+
             dealt.add(name, micros, nowSeconds);
         }
     }
@@ -97,7 +89,6 @@ public final class Belief {
     public void forget(PeerId name) {
         dealt.remove(name);
         lost.remove(name);
-        changes++;
     }
 
     /** Sets what was dealt with a peer so far, and clears what was lost to it. */
@@ -124,7 +115,7 @@ public final class Belief {
 
     /**
      * What stays at risk with a consumer for service that it has not paid within {@link #RISK_SECONDS}. Its trust limit is not lowered
-     * instead, because that also decides who is an anchor or a juror.
+     * instead, because that also decides who is an anchor.
      */
     public long lostMicros(PeerId consumer, long nowSeconds) {
         expire(nowSeconds);
@@ -147,27 +138,15 @@ public final class Belief {
     /** Believes nothing of a peer any more: it is a proven liar, or its user is not wanted. */
     public void exclude(PeerId name) {
         nothing.add(name);
-        changes++;
-    }
-
-    /** Sets the peers whose trust limits do not count for now. The limits are kept. */
-    public void suspend(Set<PeerId> peers) {
-        suspended = peers.isEmpty() ? Collections.emptySet() : peers;
-        changes++;
     }
 
     public boolean isExcluded(PeerId name) {
         return nothing.contains(name);
     }
 
-    /** A number that rises whenever any {@link #believedMicros} may have changed. */
-    public long revision(long nowSeconds) {
-        return changes + HalvingAmounts.period(nowSeconds);
-    }
-
     /** What a peer is believed for. */
     public long believedMicros(PeerId name, long nowSeconds) {
-        return isExcluded(name) || suspended.contains(name) ? 0 : dealtMicros(name, nowSeconds);
+        return isExcluded(name) ? 0 : dealtMicros(name, nowSeconds);
     }
 
     /** What a peer is believed for, less what is at risk with it. */
@@ -175,23 +154,6 @@ public final class Belief {
         expire(nowSeconds);
         return Math.max(
                 0, believedMicros(name, nowSeconds) - atRisk.getOrDefault(name, 0L) - lost.micros(name, nowSeconds));
-    }
-
-    /**
-     * What an answer weighs to the question whether a lock counts. A yes is put at risk, so it weighs what is not at risk because of
-     * other locks; a no weighs all that its peer is believed for.
-     */
-    public long answerMicros(Hash lock, PeerId name, boolean isYes, long nowSeconds) {
-        long believed = believedMicros(name, nowSeconds);
-        if (!isYes) {
-            return believed;
-        }
-        long spare = spareMicros(name, nowSeconds);
-        long here = riskOf(lock)
-                .filter(risk -> risk.names().contains(name))
-                .map(Risk::knownMicros)
-                .orElse(0L);
-        return Math.min(believed, spare + here);
     }
 
     /** What is left of the allowance for strangers whom this peer serves. */
@@ -206,37 +168,20 @@ public final class Belief {
         return terms.has(MoneyRule.ALLOWANCE) ? Math.max(0, allowedMicros - paidAtRisk) : Long.MAX_VALUE;
     }
 
-    /**
-     * What of a risk neither the consumer nor the witnesses that speak for it are believed for. A consumer among its own witnesses
-     * is one of those who must lie, and adds nothing as such.
-     */
-    public long needMicros(long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
-        long believed = spareMicros(consumer, nowSeconds);
-        long[] spares = new long[witnesses.size()];
-        int count = 0;
-        for (PeerId witness : witnesses) {
-            spares[count++] = witness.equals(consumer) ? 0 : spareMicros(witness, nowSeconds);
-        }
-        Arrays.sort(spares);
-        int counted = terms.has(MoneyRule.LEAST_TRUSTED) ? Math.min(count, WITNESSES_IN_COMMON) : count;
-        for (int i = 0; i < counted; i++) {
-            believed = plus(believed, spares[i]);
-        }
-        return Math.max(0, riskMicros - believed);
+    /** What of a risk the consumer is not believed for. */
+    public long needMicros(long riskMicros, PeerId consumer, long nowSeconds) {
+        return Math.max(0, riskMicros - spareMicros(consumer, nowSeconds));
     }
 
     /**
      * Puts something at risk because of a lock, for {@link #RISK_SECONDS} unless it is given back before; what was at risk for
      * the lock before is replaced.
      */
-    public void risk(Hash lock, long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
+    public void risk(Hash lock, long riskMicros, PeerId consumer, long nowSeconds) {
         settle(lock, 0);
-        long need = needMicros(riskMicros, consumer, witnesses, nowSeconds);
-        List<PeerId> names = new ArrayList<>(witnesses);
-        names.remove(consumer);
-        names.add(consumer);
+        long need = needMicros(riskMicros, consumer, nowSeconds);
         if (riskMicros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, names, riskMicros - need, need, false, true));
+            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(consumer), riskMicros - need, need, false, true));
         }
     }
 
@@ -246,14 +191,6 @@ public final class Belief {
         long known = Math.min(aheadMicros, spareMicros(provider, nowSeconds));
         if (aheadMicros > 0 && terms.has(MoneyRule.BOOK)) {
             put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(provider), known, aheadMicros - known, true, false));
-        }
-    }
-
-    /** Puts an amount at risk with each of those who have vouched for the money behind a lock, as {@link #risk} does. */
-    public void riskWith(Hash lock, long micros, Collection<PeerId> voices, long nowSeconds) {
-        settle(lock, 0);
-        if (micros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.copyOf(voices), micros, 0, false, false));
         }
     }
 
@@ -278,49 +215,13 @@ public final class Belief {
         }
     }
 
-    /** Whether belief and what is left of the allowance suffice to {@link #risk} so much, in place of what is at risk for the lock. */
-    public boolean canRisk(Hash lock, long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
-        expire(nowSeconds);
-        Risk booked = risks.get(lock);
-        settle(lock, 0);
-        boolean can = needMicros(riskMicros, consumer, witnesses, nowSeconds) <= leftMicros(nowSeconds);
-        if (booked != null) {
-            put(lock, booked);
-        }
-        return can;
-    }
-
-    /** Whether something is at risk because of a lock, but less than so much. */
-    public boolean risksLess(Hash lock, long micros) {
-        Risk risk = risks.get(lock);
-        return risk != null && risk.knownMicros() + risk.strangersMicros() < micros;
-    }
-
-    /**
-     * Raises what is at risk because of a lock to what was served for it. The rest is of the allowance if the lock has taken any of
-     * that, even beyond what is left.
-     *
-     * @return whether anything has changed
-     */
-    public boolean raise(Hash lock, long servedMicros) {
-        Risk risk = risks.get(lock);
-        if (risk == null || !risksLess(lock, servedMicros)) {
-            return false;
-        }
-        long known = risk.strangersMicros() == 0 ? servedMicros : risk.knownMicros();
-        settle(lock, 0);
-        put(lock, risk.with(known, servedMicros - known, risk.isOwed()));
-        return true;
-    }
-
     /** Locks because of which something is at risk. */
     public List<Hash> risked() {
         return List.copyOf(risks.keySet());
     }
 
     /**
-     * Those who are believed for anything, for most first. What is at risk with them does not matter: honest peers vouch for money and
-     * liars need not, so that only these would be left.
+     * Those who are believed for anything, for most first. What is at risk with them does not matter.
      */
     public List<PeerId> mostBelieved(long nowSeconds) {
         record Believed(PeerId name, long micros) implements Comparable<Believed> {
@@ -338,14 +239,6 @@ public final class Belief {
         }
         Collections.sort(all);
         return all.stream().map(Believed::name).toList();
-    }
-
-    /** How many others a peer believes for anything, up to a number. */
-    public int othersBelieved(PeerId self, int most, long nowSeconds) {
-        return (int) dealt.peers().stream()
-                .filter(name -> !name.equals(self) && believedMicros(name, nowSeconds) > 0)
-                .limit(most)
-                .count();
     }
 
     /** What is at risk because of a lock; empty if nothing is. */

@@ -4,7 +4,7 @@ package io.omerta.protocol.money;
 public enum Decline {
     CONVICTED("the consumer is convicted of signing conflicting statements"),
     CONFLICT("the lock conflicts with another of the same account"),
-    EARLIER_CONFLICT("an earlier lock of the consumer has a conflict"),
+
     NO_PREVIOUS_LOCK("the provider's ledger lacks the consumer's previous lock"),
     NOT_STARTED("the lock has not started, or lacks signatures"),
     NO_MONEY("the provider's ledger lacks the consumer's money"),

@@ -7,16 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money that an account has set aside for one provider; the next statement of the account. Two that follow the same one are
- * rivals and prove the owner a liar.
+ * Money that an account has set aside for one provider; the next statement of the account. Of two that follow the same entry, only
+ * one counts.
  *
  * @param id hash of the statement
- * @param before the account's last lock, or null if this is its first
+ * @param before the account's last entry, or null if this is its first
  * @param amountMicros the most that the provider can be paid
  * @param rateMicros price of an hour
  * @param serveUntilSeconds the {@link #endSeconds end} of service plus the {@link #graceSeconds grace period}
- * @param witnesses five who sign the next lock of the account, or none
- * @param aloneFromSeconds a next lock that starts from then on needs the signature of the account only
+ * @param witnesses five or none; without effect, but signed history hashes them
+ * @param aloneFromSeconds without effect, and hashed too
  * @param meters five who may sign totals while the consumer is away, or none
  */
 public record MoneyLock(
@@ -43,7 +43,7 @@ public record MoneyLock(
     }
 
     /**
-     * Whether the books take it at all. Only its own fields decide, never when it comes: otherwise peers that hear it at
+     * Whether a ledger takes it at all. Only its own fields decide, never when it comes: otherwise peers that hear it at
      * different times would differ for ever.
      */
     public boolean isWellFormed(MoneyTerms terms) {
@@ -55,17 +55,12 @@ public record MoneyLock(
                 && isTime(serveUntilSeconds)
                 && isTime(aloneFromSeconds)
                 && serveUntilSeconds > startSeconds
-                && hasValidLength(terms)
+                && graceSeconds() <= terms.graceSeconds()
                 && isCabal(witnesses)
                 && isCabal(meters);
     }
 
-    private boolean hasValidLength(MoneyTerms terms) {
-        long until = graceSeconds() <= terms.graceSecondsAt(startSeconds) ? endSeconds() : serveUntilSeconds;
-        return until - startSeconds <= terms.sessionMaxSeconds();
-    }
-
-    /** Whole days after the end of service in which claims are still confirmed; 0 for a lock of up to a day. */
+    /** Whole days after the end of service in which the provider can still close it; 0 for a lock of up to a day. */
     public long graceSeconds() {
         return graceSeconds(serveUntilSeconds - startSeconds);
     }
@@ -75,14 +70,9 @@ public record MoneyLock(
         return Math.max(0, lengthSeconds - 1) / MoneyTerms.DAY * MoneyTerms.DAY;
     }
 
-    /** When service ends, and with it the work and the fees of meters. */
+    /** When service ends, and with it the work of meters. */
     public long endSeconds() {
         return serveUntilSeconds - graceSeconds();
-    }
-
-    /** When the unclaimed remainder is free if the provider never closes the lock, at a node that is online then. */
-    public long releaseSeconds() {
-        return deadlineSeconds() + MoneyTerms.HOUR;
     }
 
     private static boolean isTime(long seconds) {
@@ -91,36 +81,5 @@ public record MoneyLock(
 
     private static boolean isCabal(List<PeerId> names) {
         return names.isEmpty() || names.size() == CABAL && new LinkedHashSet<>(names).size() == CABAL;
-    }
-
-    /** Until when the hour of a claim must be over for it to count for the provider. */
-    public long deadlineSeconds() {
-        return serveUntilSeconds + 2L * MoneyTerms.HOUR;
-    }
-
-    /** Until when it is passed on: for a day after everything about it was settled, for those who slept. */
-    public long keptUntilSeconds() {
-        return deadlineSeconds() + MoneyTerms.HOUR + MoneyTerms.DAY;
-    }
-
-    /** What the lock costs besides its amount and its stamp. */
-    public long feesMicros(MoneyTerms terms) {
-        return terms.feeMicros() * (witnesses.size() + begunHours() * meters.size());
-    }
-
-    /** The day on which its stamp is free again; days are the same for everybody. */
-    public long stampDay() {
-        // Without the grace period in it, a backdated lock would be gossiped after its deposit is free.
-        return (startSeconds + graceSeconds()) / MoneyTerms.DAY + MoneyTerms.STAMP_DAYS;
-    }
-
-    /** Whether its stamp is not free again yet. */
-    public boolean holdsStamp(long nowSeconds) {
-        return Math.floorDiv(nowSeconds, MoneyTerms.DAY) < stampDay();
-    }
-
-    /** The hours of service, rounded up. */
-    public long begunHours() {
-        return (endSeconds() - startSeconds + MoneyTerms.HOUR - 1) / MoneyTerms.HOUR;
     }
 }

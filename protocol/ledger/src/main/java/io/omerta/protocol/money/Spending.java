@@ -6,6 +6,8 @@ import java.util.TreeMap;
 
 /** What a peer has paid within 30 days, by day. Mutable. */
 public final class Spending {
+    private static final int DAYS = 30;
+
     /** Pairs of a day and its amount, oldest first. */
     private long[] entries = {};
 
@@ -32,7 +34,7 @@ public final class Spending {
 
     /** All that was paid on this day and the 29 before it. */
     public long micros(long nowSeconds) {
-        long expiredDay = Math.floorDiv(nowSeconds, (long) MoneyTerms.DAY) - MoneyTerms.STAMP_DAYS;
+        long expiredDay = Math.floorDiv(nowSeconds, (long) MoneyTerms.DAY) - DAYS;
         int expired = 0;
         while (expired < length && entries[expired] <= expiredDay) {
             expired += 2;

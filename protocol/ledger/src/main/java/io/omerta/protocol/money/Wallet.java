@@ -8,11 +8,10 @@ import java.util.List;
 /**
  * The money of a peer as its owner wants to see it, by what counts there now.
  *
- * @param freeMicros what is set aside for nobody, without income that the ledger holds back
- * @param lockMicros what the next lock costs besides; most of it comes back after 30 days
+ * @param freeMicros what is set aside for nobody
+ * @param lockMicros what the account keeps for fees
  * @param lockedMicros what is set aside, and comes back as far as nobody claims it
  * @param incomingMicros what others owe or have paid and does not count yet
- * @param isAwake whether the node is online; payments begin to count only then
  * @param allowanceMicros what it still risks on strangers
  * @param deals that are not forgotten yet, the newest first
  * @param trusted whom the peer believes, for most first, and liars
@@ -22,7 +21,6 @@ public record Wallet(
         long lockMicros,
         long lockedMicros,
         long incomingMicros,
-        boolean isAwake,
         long allowanceMicros,
         List<Deal> deals,
         List<Trusted> trusted) {
@@ -30,13 +28,11 @@ public record Wallet(
     public enum Step {
         /** More may be claimed. */
         OPEN,
-        /** The provider has signed its last claim, which counts when it is an hour old. */
+        /** The provider has signed its last claim, and the lock waits for money. */
         CLOSED,
         COUNTS,
         /** Another lock of the same money is known. */
-        CONTESTED,
-        /** It was not closed, and no further claim could count. */
-        LAPSED
+        CONTESTED
     }
 
     /**
@@ -44,9 +40,8 @@ public record Wallet(
      *
      * @param isIncome whether the money comes to the peer
      * @param claimedMicros what was signed for it so far, as far as it is known here
-     * @param countsFromSeconds when the claim counts if nothing contradicts it; 0 if the lock is not closed, or no such time is to come
      */
-    public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros, long countsFromSeconds) {
+    public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros) {
         public PeerId other() {
             return isIncome ? lock.account() : lock.provider();
         }
@@ -82,14 +77,6 @@ public record Wallet(
         }
     }
 
-    /**
-     * What locks have cost besides their amounts.
-     *
-     * @param feesMicros to their witnesses and meters
-     * @param depositsMicros their stamps, as far as they have not come back yet
-     */
-    public record Charges(long feesMicros, long depositsMicros) {}
-
     public Wallet {
         deals = List.copyOf(deals);
         trusted = List.copyOf(trusted);
@@ -98,18 +85,5 @@ public record Wallet(
     /** The most that can be set aside, or given away, at once. */
     public long spendableMicros() {
         return Math.max(0, freeMicros - lockMicros);
-    }
-
-    /** The same without a steward's reserve. */
-    public Wallet without(long reserveMicros) {
-        return new Wallet(
-                Math.max(0, freeMicros - reserveMicros),
-                lockMicros,
-                lockedMicros,
-                incomingMicros,
-                isAwake,
-                allowanceMicros,
-                deals,
-                trusted);
     }
 }

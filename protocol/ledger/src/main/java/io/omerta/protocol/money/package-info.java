@@ -1,6 +1,6 @@
 /**
- * The interface between a peer and its ledger, {@link io.omerta.protocol.money.PeerLedger}, and what every ledger shares: locks,
- * prices, the network's terms, trust limits and the allowance.
+ * What the ledger and the sessions of a rental share: locks, prices, the network's terms, trust limits and the allowance. The rules of
+ * money are in {@code io.omerta.protocol.v3}, whose description is the place to begin.
  *
  * <p>All amounts are whole micro-credits and all times whole seconds. No rule counts identities, because they are free.
  */

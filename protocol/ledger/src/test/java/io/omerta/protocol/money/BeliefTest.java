@@ -1,22 +1,19 @@
 package io.omerta.protocol.money;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BeliefTest {
     private static final long DAY = MoneyTerms.DAY;
     private static final long CREDIT = 1_000_000;
     private static final PeerId CONSUMER = peer(9);
-    private static final List<PeerId> WITNESSES = List.of(peer(1), peer(2), peer(3), peer(4), peer(5));
 
-    private final MoneyTerms terms = MoneyTerms.of(new TreeMap<>());
+    private final MoneyTerms terms = MoneyTerms.ofGrace(0);
     private final Belief belief = new Belief(terms, 2 * CREDIT);
 
     private static PeerId peer(int number) {
@@ -40,11 +37,9 @@ class BeliefTest {
 
     @Test
     void aGreaterRiskTakesThePlaceOfTheOneThatIsBooked() {
-        belief.risk(lock(1), CREDIT, CONSUMER, List.of(), 0);
-        assertTrue(belief.canRisk(lock(1), 2 * CREDIT, CONSUMER, List.of(), 0));
-        assertFalse(belief.canRisk(lock(1), 2 * CREDIT + 1, CONSUMER, List.of(), 0));
-        assertFalse(belief.canRisk(lock(2), CREDIT + 1, CONSUMER, List.of(), 0));
-        assertEquals(CREDIT, belief.leftMicros(0), "asking books nothing");
+        belief.risk(lock(1), CREDIT, CONSUMER, 0);
+        belief.risk(lock(1), 3 * CREDIT / 2, CONSUMER, 0);
+        assertEquals(CREDIT / 2, belief.leftMicros(0));
     }
 
     @Test
@@ -57,24 +52,12 @@ class BeliefTest {
     }
 
     @Test
-    void theThreeLeastBelievedWitnessesSpeakForAStranger() {
-        long[] worth = {3_000_000, 1_000_000, 500_000, 200_000, 100_000};
-        for (int i = 0; i < worth.length; i++) {
-            belief.deal(WITNESSES.get(i), worth[i], 0);
-        }
-        assertEquals(1_200_000, belief.needMicros(2 * CREDIT, CONSUMER, WITNESSES, 0));
-        assertEquals(0, belief.needMicros(800_000, CONSUMER, WITNESSES, 0));
-        belief.deal(CONSUMER, CREDIT, 0);
-        assertEquals(200_000, belief.needMicros(2 * CREDIT, CONSUMER, WITNESSES, 0));
-    }
-
-    @Test
     void whatIsAtRiskWithSomebodyIsNotRiskedAgain() {
         belief.deal(CONSUMER, CREDIT, 0);
-        belief.risk(lock(1), 3 * CREDIT, CONSUMER, List.of(), 10);
+        belief.risk(lock(1), 3 * CREDIT, CONSUMER, 10);
         assertEquals(0, belief.spareMicros(CONSUMER, 10));
         assertEquals(0, belief.leftMicros(10));
-        belief.risk(lock(1), 3 * CREDIT, CONSUMER, List.of(), 20);
+        belief.risk(lock(1), 3 * CREDIT, CONSUMER, 20);
         assertEquals(0, belief.leftMicros(20), "the same risk is booked once");
         belief.settle(lock(1), CREDIT / 4);
         assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20));
@@ -85,37 +68,21 @@ class BeliefTest {
     }
 
     @Test
-    void whatIsServedBeyondTheRiskIsCarriedByTheAllowanceIfThatCarriesAny() {
-        belief.deal(CONSUMER, 5 * CREDIT, 0);
-        belief.risk(lock(1), 2 * CREDIT, CONSUMER, List.of(), 10);
-        assertFalse(belief.raise(lock(1), 2 * CREDIT));
-        assertTrue(belief.raise(lock(1), 4 * CREDIT));
-        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 10));
-        assertEquals(2 * CREDIT, belief.leftMicros(10));
-
-        belief.risk(lock(2), 3 * CREDIT / 2, CONSUMER, List.of(), 10);
-        assertTrue(belief.raise(lock(2), 5 * CREDIT / 2));
-        assertEquals(CREDIT / 2, belief.leftMicros(10));
-        assertFalse(belief.raise(lock(3), CREDIT), "nothing is at risk with a lock that is relied on");
-    }
-
-    @Test
-    void theConsumerAndItsWitnessesAllCarryTheWholeRisk() {
-        belief.deal(CONSUMER, CREDIT, 0);
-        WITNESSES.forEach(witness -> belief.deal(witness, CREDIT, 0));
-        belief.risk(lock(1), 5 * CREDIT, CONSUMER, WITNESSES, 10);
+    void theAllowanceCarriesWhatTheConsumerIsNotBelievedFor() {
+        belief.deal(CONSUMER, 4 * CREDIT, 0);
+        belief.risk(lock(1), 5 * CREDIT, CONSUMER, 10);
         Belief.Risk risk = belief.riskOf(lock(1)).orElseThrow();
         assertEquals(4 * CREDIT, risk.knownMicros());
         assertEquals(CREDIT, risk.strangersMicros());
         assertEquals(10 + Belief.RISK_SECONDS, risk.untilSeconds());
-        assertEquals(6, risk.names().size());
-        assertEquals(0, belief.spareMicros(WITNESSES.get(4), 10));
+        assertEquals(List.of(CONSUMER), risk.names());
+        assertEquals(0, belief.spareMicros(CONSUMER, 10));
         assertEquals(List.of(lock(1)), belief.risked());
         belief.settle(lock(1), 0);
         assertEquals(List.of(), belief.risked());
-        assertEquals(CREDIT, belief.spareMicros(WITNESSES.get(4), 10));
+        assertEquals(4 * CREDIT, belief.spareMicros(CONSUMER, 10));
         assertEquals(2 * CREDIT, belief.leftMicros(10));
-        belief.risk(lock(2), 0, CONSUMER, WITNESSES, 10);
+        belief.risk(lock(2), 0, CONSUMER, 10);
         assertEquals(List.of(), belief.risked());
     }
 
@@ -138,7 +105,7 @@ class BeliefTest {
     void whatIsAtRiskWithSomebodyDoesNotCostItItsPlace() {
         belief.deal(peer(1), 2, 0);
         belief.deal(peer(2), 1, 0);
-        belief.riskWith(lock(1), 2, List.of(peer(1)), 0);
+        belief.risk(lock(1), 2, peer(1), 0);
         assertEquals(0, belief.spareMicros(peer(1), 0));
         assertEquals(List.of(peer(1), peer(2)), belief.mostBelieved(0));
     }
@@ -157,7 +124,7 @@ class BeliefTest {
         belief.deal(CONSUMER, Long.MAX_VALUE, 0);
         belief.deal(CONSUMER, Long.MAX_VALUE, 0);
         assertEquals(Long.MAX_VALUE, belief.dealtMicros(CONSUMER, 0));
-        assertEquals(0, belief.needMicros(5, CONSUMER, List.of(), 0));
+        assertEquals(0, belief.needMicros(5, CONSUMER, 0));
     }
 
     @Test
@@ -178,25 +145,11 @@ class BeliefTest {
 
     @Test
     void whatIsServedStrangersComesBackAfterThirtyDays() {
-        belief.risk(lock(1), CREDIT, CONSUMER, List.of(), 10);
+        belief.risk(lock(1), CREDIT, CONSUMER, 10);
         assertEquals(CREDIT, belief.leftMicros(9 + Belief.RISK_SECONDS));
         assertEquals(2 * CREDIT, belief.leftMicros(10 + Belief.RISK_SECONDS));
         belief.allow(3 * CREDIT);
         assertEquals(3 * CREDIT, belief.leftMicros(10 + Belief.RISK_SECONDS));
-    }
-
-    @Test
-    void whoVouchesForMoneyCarriesAllOfIt() {
-        WITNESSES.forEach(witness -> belief.deal(witness, 10, 0));
-        belief.risk(lock(1), 1, CONSUMER, List.of(), 10);
-        belief.riskWith(lock(1), 7, WITNESSES.subList(0, 2), 20);
-        assertEquals(3, belief.spareMicros(WITNESSES.get(1), 20));
-        assertEquals(10, belief.spareMicros(WITNESSES.get(2), 20));
-        assertEquals(2 * CREDIT, belief.leftMicros(20), "what was booked before is replaced");
-        assertEquals(
-                20 + Belief.RISK_SECONDS, belief.riskOf(lock(1)).orElseThrow().untilSeconds());
-        belief.riskWith(lock(2), 0, WITNESSES, 20);
-        assertEquals(List.of(lock(1)), belief.risked());
     }
 
     @Test
@@ -209,22 +162,11 @@ class BeliefTest {
 
     @Test
     void aRiskEndsAfterItsThirtyDaysAlsoIfItWasSettledAfterALaterOneBegan() {
-        belief.risk(lock(1), CREDIT, CONSUMER, List.of(), 0);
-        belief.risk(lock(2), CREDIT, CONSUMER, List.of(), DAY);
+        belief.risk(lock(1), CREDIT, CONSUMER, 0);
+        belief.risk(lock(2), CREDIT, CONSUMER, DAY);
         belief.settle(lock(1), CREDIT / 2);
         assertEquals(CREDIT / 2, belief.leftMicros(Belief.RISK_SECONDS - 1));
         assertEquals(CREDIT, belief.leftMicros(Belief.RISK_SECONDS));
         assertEquals(2 * CREDIT, belief.leftMicros(Belief.RISK_SECONDS + DAY));
-    }
-
-    @Test
-    void aConsumerThatIsItsOwnWitnessIsBelievedOnceAndIsOneOfTheThreeWhoMustLie() {
-        List<PeerId> five = List.of(CONSUMER, peer(1), peer(2), peer(3), peer(4));
-        belief.deal(CONSUMER, 2 * CREDIT, 0);
-        belief.deal(peer(1), 9 * CREDIT, 0);
-        belief.deal(peer(2), 9 * CREDIT, 0);
-        assertEquals(2 * CREDIT, belief.needMicros(4 * CREDIT, CONSUMER, five, 0));
-        belief.risk(lock(1), CREDIT, CONSUMER, five, 0);
-        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 0));
     }
 }

@@ -7,7 +7,6 @@ import static io.omerta.protocol.money.Parties.OTHER;
 import static io.omerta.protocol.money.Parties.OWNER;
 import static io.omerta.protocol.money.Parties.PROVIDER;
 import static io.omerta.protocol.money.Parties.id;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which locks the books take at all, and what a lock costs. */
+/** Which locks a ledger takes at all. */
 class MoneyLockTest {
     private final MoneyTerms terms = Parties.TERMS;
 
@@ -52,11 +51,5 @@ class MoneyLockTest {
             assertFalse(with(wrong, FIVE, HOUR).isWellFormed(terms));
             assertFalse(with(FIVE, wrong, HOUR).isWellFormed(terms));
         }
-    }
-
-    @Test
-    void witnessesArePaidOnceAndMetersForEachBegunHour() {
-        assertEquals(200 * (5 + 2 * 5), with(FIVE, FIVE, 2 * HOUR).feesMicros(terms));
-        assertEquals(200 * (5 + 3 * 5), with(FIVE, FIVE, 2 * HOUR + 1).feesMicros(terms));
     }
 }

@@ -3,9 +3,8 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
-import java.util.Map;
 
-/** Names, units and terms for tests. The first two accounts have 100 credits each. */
+/** Names, units and terms for tests.  */
 final class Parties {
     static final long CREDIT = 1_000_000;
     static final long HOUR = MoneyTerms.HOUR;
@@ -14,7 +13,7 @@ final class Parties {
     static final PeerId PROVIDER = peer(3);
     static final PeerId OTHER = peer(4);
     static final List<PeerId> FIVE = List.of(peer(11), peer(12), peer(13), peer(14), peer(15));
-    static final MoneyTerms TERMS = MoneyTerms.of(Map.of(OWNER, 100 * CREDIT, peer(2), 100 * CREDIT));
+    static final MoneyTerms TERMS = MoneyTerms.ofGrace(0);
 
     private Parties() {}
 

@@ -9,8 +9,6 @@ import static io.omerta.protocol.money.Parties.PROVIDER;
 import static io.omerta.protocol.money.Parties.TERMS;
 import static io.omerta.protocol.money.Parties.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -21,37 +19,28 @@ import org.junit.jupiter.api.Test;
 class RiskAccountTest {
     private static final long NOW = 10 * DAY;
 
-    /** Repeats each reported change, as a replay of the journal does. */
-    private record Replay(Belief trust, RiskAccount account) implements RiskAccount.Changes {
+    /** Copies what is reported as changed, as a store does. */
+    private final class Copy implements RiskAccount.Changes {
         @Override
-        public void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds) {
-            account.restoreRisk(lock, micros, consumer, guarantors, false, nowSeconds);
+        public void risked(Hash lock) {
+            replayed.settle(lock, 0);
+            trust.riskOf(lock).ifPresent(risk -> replayed.put(lock, risk));
         }
 
         @Override
-        public void replaced(Hash lock, Belief.Risk risk) {
-            account.restoreWhole(lock, risk);
+        public void traded(PeerId peer, long nowSeconds) {
+            replayed.believe(peer, trust.dealtMicros(peer, nowSeconds), nowSeconds);
         }
 
         @Override
-        public void reduced(Hash lock, long micros, long nowSeconds) {
-            trust.settle(lock, micros);
-        }
-
-        @Override
-        public void traded(Hash lock, PeerId peer, long micros, long nowSeconds) {
-            account.restoreTrade(lock, peer, micros, nowSeconds);
-        }
-
-        @Override
-        public void excluded(PeerId peer, long nowSeconds) {
-            trust.exclude(peer);
+        public void excluded(PeerId peer) {
+            replayed.exclude(peer);
         }
     }
 
     private final Belief trust = limits();
     private final Belief replayed = limits();
-    private final RiskAccount account = new RiskAccount(trust, new Replay(replayed, new RiskAccount(replayed, null)));
+    private final RiskAccount account = new RiskAccount(trust, new Copy());
     private final MoneyLock lock = lock(1, OWNER);
 
     private static Belief limits() {
@@ -83,36 +72,15 @@ class RiskAccountTest {
     }
 
     @Test
-    void serviceIsChargedToTrustThenToTheAllowanceAndNoFurther() {
-        account.risk(lock, RiskAccount.firstHourMicros(lock), List.of(), false, NOW);
+    void serviceIsChargedToTrustThenToTheAllowanceAndReleasedAgain() {
+        account.risk(lock, 2 * CREDIT, NOW);
         assertLeft(1, 2);
-        assertTrue(account.cover(lock, 5 * CREDIT, List.of(), false, NOW));
-        assertLeft(0, 0);
-        assertFalse(account.cover(lock, 5 * CREDIT + 1, List.of(), false, NOW));
+        account.risk(lock, 5 * CREDIT, NOW);
         assertLeft(0, 0);
 
-        account.release(lock.id(), NOW);
+        account.release(lock.id());
         assertLeft(3, 2);
-        assertFalse(account.risksService(lock.id()));
-    }
-
-    @Test
-    void aStrangerWaitsBrieflyWhileTheAllowanceLastsAndThenForLong() {
-        assertEquals(Beginning.AT_ONCE, RiskAccount.beginning(trust, lock, List.of(), NOW));
-        assertEquals(Beginning.SOON, RiskAccount.beginning(trust, lock(2, OTHER), List.of(), NOW));
-        account.risk(lock(2, OTHER), 1, List.of(), false, NOW);
-        assertEquals(Beginning.LATER, RiskAccount.beginning(trust, lock(3, OTHER), List.of(), NOW));
-    }
-
-    @Test
-    void aClosedLockRisksWhatWasServedAndMoreThanBeforeOnlyIfItCanStillFail() {
-        account.risk(lock, 2 * CREDIT, List.of(), false, NOW);
-        account.served(lock.id(), 3 * CREDIT, true, NOW);
-        assertLeft(1, 2);
-        account.served(lock.id(), 3 * CREDIT, false, NOW);
-        assertLeft(0, 2);
-        account.served(lock.id(), CREDIT, false, NOW);
-        assertLeft(2, 2);
+        assertEquals(List.of(), replayed.risked());
     }
 
     @Test

@@ -105,8 +105,8 @@ public sealed interface LedgerCommand {
     /**
      * The owner has changed the price, from which the node's limits follow. It is not stored.
      *
-     * @param rateMicros in place of {@link V3Setup#rateMicros}, for the allowance
-     * @param memberMicros in place of {@link V3Setup#memberMicros}
+     * @param rateMicros in place of {@link LedgerSetup#rateMicros}, for the allowance
+     * @param memberMicros in place of {@link LedgerSetup#memberMicros}
      */
     record Reprice(long rateMicros, long memberMicros) implements LedgerCommand {
         private static final String NAME = "ledger-reprice";

@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Connects the signed member list to the node: gives it each list to follow, and has it prepare the steward's next one. */
@@ -40,9 +39,8 @@ final class MemberLists {
 
     private final Map<PeerId, Long> linkedSinceMillis = new LinkedHashMap<>();
     private Membership members = Membership.NONE;
-    private Set<PeerId> unsigned = Collections.emptySet();
 
-    MemberLists(PeerId self, LedgerNode node, V3Setup setup, InputTime clock) {
+    MemberLists(PeerId self, LedgerNode node, LedgerSetup setup, InputTime clock) {
         this.self = self;
         this.node = node;
         this.clock = clock;
@@ -59,11 +57,6 @@ final class MemberLists {
 
     void set(Membership newest) {
         members = newest;
-    }
-
-    /** Members of a simulated network besides those of a signed list. */
-    void setUnsigned(Set<PeerId> peers) {
-        unsigned = peers;
     }
 
     /** Gives the node what was set. */
@@ -94,7 +87,7 @@ final class MemberLists {
     }
 
     private boolean isListed(PeerId peer) {
-        return members.isListed(peer) || unsigned.contains(peer);
+        return members.isListed(peer);
     }
 
     // ---- Whom this node sees

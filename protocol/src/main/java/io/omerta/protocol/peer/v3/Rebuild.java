@@ -38,14 +38,14 @@ public final class Rebuild {
             "trust.online",
             "trust.set_by_owner");
 
-    private final V3Ledger ledger;
+    private final PeerLedger ledger;
     private final Runnable resetLimits;
     private final long nowMillis;
 
-    public Rebuild(V3Setup setup, NodeIdentity identity, long nowMillis) {
+    public Rebuild(LedgerSetup setup, NodeIdentity identity, long nowMillis) {
         this.nowMillis = nowMillis;
         this.resetLimits = StoredTrust.keepOnlyGivenLimits(setup.store());
-        V3Setup.markRestored(setup.store(), List.of());
+        LedgerSetup.markRestored(setup.store(), List.of());
         this.ledger = setup.open(identity, MoneyObserver.none());
         ledger.node().fallSilent();
         ledger.advance(nowMillis);

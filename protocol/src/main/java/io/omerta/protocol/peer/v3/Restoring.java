@@ -1,6 +1,5 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;

@@ -4,25 +4,19 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.ProviderView;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.Provider;
 import io.omerta.protocol.v3.node.Service;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.List;
 import java.util.Optional;
 
 /** Asks the node whether to serve, and gives its answer in the words of transactions 00 and 01. */
-record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, MoneyObserver observer, InputTime clock)
-        implements ProviderView {
-    @Override
-    public long hourlyMicros() {
-        return setup.rateMicros();
-    }
+record Sales(
+        LedgerSetup setup, LedgerNode node, Deals deals, StoredTrust trust, MoneyObserver observer, InputTime clock) {
 
-    @Override
-    public Beginning wouldBegin(MoneyLock draft) {
+    /** When the provider would begin for a lock that is not signed yet. */
+    Beginning wouldBegin(MoneyLock draft) {
         if (draft.serveUntilSeconds() <= clock.seconds()) {
             // The consumer's clock is far behind. It would pay the fee for a lock that is declined.
             return Beginning.NEVER;
@@ -31,8 +25,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
     }
 
     /** A running VM pauses only for {@link Beginning#NEVER}, so that is what any wait means once it has started. */
-    @Override
-    public Beginning begins(Hash lock) {
+    Beginning begins(Hash lock) {
         Deals.Deal deal = deals.of(lock);
         if (deal == null) {
             return Beginning.NEVER;
@@ -47,8 +40,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
     }
 
     /** {@link #begins} has charged the limits already. */
-    @Override
-    public boolean bookRisk(Hash lock) {
+    boolean bookRisk(Hash lock) {
         Deals.Deal deal = deals.of(lock);
         if (deal != null) {
             deals.serve(deal);
@@ -56,15 +48,8 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
         return deal != null;
     }
 
-    @Override
-    public long aheadSeconds(PeerId consumer, long rateMicros) {
+    long aheadSeconds(PeerId consumer, long rateMicros) {
         return node.serving().aheadSeconds(consumer, rateMicros, clock.millis());
-    }
-
-    /** Nobody's signature lets a provider begin sooner. */
-    @Override
-    public List<PeerId> trustedBesides(PeerId consumer) {
-        return List.of();
     }
 
     private Beginning beginning(Service service, MoneyLock lock) {

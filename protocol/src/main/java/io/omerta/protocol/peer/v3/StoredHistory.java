@@ -21,7 +21,7 @@ public final class StoredHistory {
     private final Deals deals;
     private final Optional<PeerId> owner;
 
-    /** @param founder see {@link V3Setup} */
+    /** @param founder see {@link LedgerSetup} */
     public StoredHistory(Store store, Reader reader, PeerId founder) {
         this.archive = new Archive(store, reader);
         this.history = new History(

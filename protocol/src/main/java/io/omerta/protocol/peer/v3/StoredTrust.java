@@ -47,7 +47,7 @@ final class StoredTrust implements RiskAccount.Changes {
     private long onlineSinceSeconds;
     private long notedSeconds;
 
-    StoredTrust(V3Setup setup) {
+    StoredTrust(LedgerSetup setup) {
         Store store = setup.store();
         this.belief = new Belief(setup.terms(), 0);
         this.account = new RiskAccount(belief, this);
@@ -201,28 +201,17 @@ final class StoredTrust implements RiskAccount.Changes {
     // ---- What a provider's account reports
 
     @Override
-    public void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds) {
+    public void risked(Hash lock) {
         saveRisk(lock);
     }
 
     @Override
-    public void replaced(Hash lock, Belief.Risk risk) {
-        saveRisk(lock);
-    }
-
-    @Override
-    public void reduced(Hash lock, long micros, long nowSeconds) {
-        saveRisk(lock);
-    }
-
-    @Override
-    public void traded(Hash lock, PeerId peer, long micros, long nowSeconds) {
-        saveRisk(lock);
+    public void traded(PeerId peer, long nowSeconds) {
         saveDealt(peer, nowSeconds);
     }
 
     @Override
-    public void excluded(PeerId peer, long nowSeconds) {
+    public void excluded(PeerId peer) {
         convicted.put(peer, true);
     }
 

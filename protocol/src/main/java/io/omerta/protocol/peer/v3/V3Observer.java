@@ -5,7 +5,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
-/** Sees what a ledger of protocol v3 does. It is called during an input, so it must only take notes. */
+/** Sees what a ledger does. It is called during an input, so it must only take notes. */
 public interface V3Observer {
     V3Observer NONE = new V3Observer() {};
 

@@ -47,7 +47,7 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
                 account.carriedMicros(),
                 sums.income(),
                 spending,
-                charges().feesMicros(),
+                account.counted() * node.history().terms().feeMicros(),
                 Stream.concat(
                                 own.recent(transfersMax).stream().map(withReceipts),
                                 unsettled.stream().limit(transfersMax))
@@ -77,7 +77,7 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
         return transfers.stream().mapToLong(micros).reduce(0, Amounts::plus);
     }
 
-    /** In the form that both ledgers share. Payments without a session are in the sums, but are no deals. */
+    /** Payments without a session are in the sums, but are no deals. */
     Wallet wallet(long nowSeconds) {
         AccountSummary summary = summary(0, Collections.emptyMap());
         return new Wallet(
@@ -85,7 +85,6 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
                 node.keptMicros(),
                 summary.lockedMicros(),
                 summary.incomingMicros(),
-                true,
                 trust.belief().leftMicros(nowSeconds),
                 deals.all().stream()
                         .map(this::read)
@@ -109,13 +108,6 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
         long claimed = outcome == null
                 ? deal.totalMicros()
                 : Math.max(outcome.totalMicros(), history.ledger().promisedMicros(lock.id()));
-        return new Wallet.Deal(lock, lock.provider().equals(self), step, claimed, 0);
-    }
-
-    /** The fees of all counted entries. There are no deposits. */
-    Wallet.Charges charges() {
-        History history = node.history();
-        return new Wallet.Charges(
-                history.ledger().account(self).counted() * history.terms().feeMicros(), 0);
+        return new Wallet.Deal(lock, lock.provider().equals(self), step, claimed);
     }
 }

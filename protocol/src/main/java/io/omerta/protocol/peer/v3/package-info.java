@@ -1,5 +1,5 @@
 /**
- * Makes the {@code LedgerNode} of protocol v3 the ledger of a peer. {@code V3Setup} selects it, and {@code V3Ledger} is what the peer
+ * Makes the {@code LedgerNode} the ledger of a peer. {@code LedgerSetup} is what it begins with, and {@code PeerLedger} is what the peer
  * sees. These classes translate between the node and frames, member lists, commands and the natives of sessions. The node decides.
  *
  * <p>All that must outlast a restart is in the node's store, so nothing here writes to the peer's journal.

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** From text to meaning: the shipped escrow lock, some 55 KB, what it imports, and the transaction that it calls. */
+/** From text to meaning: the built-in transaction 01, some 40 KB, what it imports, and the transaction that it calls. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 2)
 @Fork(1)
 public class CheckBenchmark {
-    private final Source transaction = ShippedTransactions.ESCROW_LOCK.source();
+    private final Source transaction = ShippedTransactions.METERING.source();
 
     /** What has been read, so that files are not part of the measurement. */
     private final Map<String, Optional<Source>> read = new TreeMap<>();

@@ -25,9 +25,13 @@ final class Fixture {
         return document(source("offer.omt"), imports());
     }
 
-    /** The documentation of the largest file there is. */
+    /** The documentation of the file with the most messages and roles. */
     static Documentation escrowLock() {
-        return document(source(TRANSACTIONS + "00_escrow_lock/transaction.omt"), ShippedTransactions.imports());
+        return document(source(TRANSACTIONS + "published/00_escrow_lock.omt"), ShippedTransactions.imports());
+    }
+
+    static Documentation metering() {
+        return document(ShippedTransactions.METERING.source(), ShippedTransactions.imports());
     }
 
     /** The documentation of text without imports. */

@@ -57,7 +57,7 @@ class MermaidTextTest {
     void fragmentsOfASequenceDiagramAreBalanced() {
         int depth = 0;
         int fragments = 0;
-        for (String line : MermaidText.sequenceDiagram(Fixture.escrowLock().messageChart())
+        for (String line : MermaidText.sequenceDiagram(Fixture.metering().messageChart())
                 .lines()
                 .skip(1)
                 .toList()) {

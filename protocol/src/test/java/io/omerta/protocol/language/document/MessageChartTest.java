@@ -68,10 +68,10 @@ class MessageChartTest {
 
     @Test
     void aMessageToOneOfSeveralRolesGoesToTheRoleThatItsTargetIsCalledAfter() {
-        assertTrue(Fixture.escrowLock()
+        assertTrue(Fixture.metering()
                 .messageChart()
                 .steps()
-                .contains(new MessageChart.Arrow("Consumer", "Provider", "LOCK_FINAL", "")));
+                .contains(new MessageChart.Arrow("Consumer", "Provider", "STOP", "")));
     }
 
     @Test
@@ -79,7 +79,7 @@ class MessageChartTest {
         String chart = steps(Fixture.escrowLock());
         TreeSet<String> sent = new TreeSet<>();
         Pattern.compile("(?:SEND|BROADCAST)\\([^,]+, (\\w+)")
-                .matcher(Fixture.text("/io/omerta/protocol/transaction/00_escrow_lock/transaction.omt"))
+                .matcher(Fixture.text("/io/omerta/protocol/transaction/published/00_escrow_lock.omt"))
                 .results()
                 .forEach(match -> sent.add(match.group(1)));
 

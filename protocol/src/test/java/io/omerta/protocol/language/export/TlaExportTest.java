@@ -44,7 +44,7 @@ class TlaExportTest {
             strings = {
                 "names.omt",
                 "/io/omerta/protocol/language/generate/every-type.omt",
-                TRANSACTIONS + "00_escrow_lock/transaction.omt",
+                TRANSACTIONS + "published/00_escrow_lock.omt",
                 CONFORMANCE + "collect.omt",
                 CONFORMANCE + "deferral.omt",
                 CONFORMANCE + "macrosteps.omt",

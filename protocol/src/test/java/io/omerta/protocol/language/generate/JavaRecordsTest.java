@@ -218,7 +218,7 @@ class JavaRecordsTest {
     @Test
     void theRecordsOfAShippedTransactionCompile() throws ClassNotFoundException {
         JavaSource source = JavaRecords.generate(
-                checked(resource(TRANSACTIONS + "00_escrow_lock/transaction.omt")), "org.example.escrow", "unused");
+                checked(resource(TRANSACTIONS + "v2/00_escrow_lock.omt")), "org.example.escrow", "unused");
         assertEquals("EscrowLock", source.className());
         Class<?> outer = CompiledSources.of(source).loadClass("org.example.escrow.EscrowLock");
         assertTrue(outer.getDeclaredClasses().length > 10, source.text());

@@ -14,7 +14,7 @@ class MoneyFormsTest {
     @Test
     void theStructsAreThoseOfTheTransactions() {
         Map<String, TypeDescriptor> declared = new LinkedHashMap<>();
-        for (ShippedTransactions shipped : ShippedTransactions.ofVersion(2)) {
+        for (ShippedTransactions shipped : ShippedTransactions.values()) {
             ProtocolModel model = shipped.model();
             model.structs().forEach(struct -> declared.put(struct.name(), struct.descriptor()));
         }
@@ -28,11 +28,7 @@ class MoneyFormsTest {
                 MoneyForms.METER_TOTAL,
                 MoneyForms.METERED_RECEIPT,
                 MoneyForms.CLOSING,
-                MoneyForms.WORD,
-                MoneyForms.BALANCE,
-                MoneyForms.CONTRADICTION,
-                MoneyForms.NEXT_LOCK,
-                MoneyForms.PROVEN_CLAIM)) {
+                MoneyForms.NEXT_LOCK)) {
             assertEquals(declared.get(form.notation()), form, form.notation());
         }
     }

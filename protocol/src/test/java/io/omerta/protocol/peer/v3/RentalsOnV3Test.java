@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.SessionCalls;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
@@ -350,8 +349,8 @@ class RentalsOnV3Test {
         Rental rental = town.get(1).rent(town.get(2), CREDIT);
         Rental other = town.get(3).rent(town.get(2), CREDIT);
         town.run(2);
-        SessionCalls calls = town.get(2).ledger().natives();
-        Struct lock = calls.knownLock(rental.lock()).orElseThrow();
+        LedgerNatives calls = town.get(2).ledger().natives();
+        Struct lock = calls.statementOfLock(rental.lock()).orElseThrow().struct();
 
         assertTrue(calls.hearLock(lock, rental.session()));
         assertFalse(calls.hearLock(lock, other.session()));

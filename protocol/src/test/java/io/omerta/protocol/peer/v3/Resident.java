@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
@@ -17,14 +15,16 @@ import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.AddressBook;
-import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
-import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
@@ -67,38 +67,52 @@ final class Resident {
     final Map<Long, Object> timers = new TreeMap<>();
     List<PeerId> missingWitnesses = List.of();
     long clockAheadMillis;
+    List<byte[]> journal = new ArrayList<>();
+    int sessionRefusals;
+
+    /** What it runs from its next start on. */
+    Programs programs;
+
+    UnaryOperator<NativeLibrary> senses = UnaryOperator.identity();
 
     private final Town town;
     private final Chain chain;
     private final Host host = new Host();
-    private List<byte[]> journal = new ArrayList<>();
+
     private Store store = new HeapStore();
-    private Function<Store, V3Setup> setup;
+    private Function<Store, LedgerSetup> setup;
     private Peer peer;
 
     @SuppressWarnings("NullAway.Init")
     Resident(Town town, int index, NodeIdentity identity) {
         this.town = town;
         this.index = index;
+        this.programs = town.programs;
         this.id = identity.peerId();
         this.identity = identity;
         this.chain = Chain.begin(0, identity.signer(), identity.hasher());
     }
 
-    void begin(Store first, Function<Store, V3Setup> ofStore) {
+    void begin(Store first, Function<Store, LedgerSetup> ofStore) {
         store = first;
         setup = ofStore;
         restart();
     }
 
     Peer.Setup setup() {
-        return new Peer.Setup(identity, chain, Town.TRANSACTIONS, host, new TreeMap<>(), host, NodeLimits.V3)
-                .with(setup.apply(store).withObserver(host));
+        return new Peer.Setup(
+                identity,
+                chain,
+                Town.TRANSACTIONS,
+                host,
+                host,
+                setup.apply(store).withObserver(host),
+                SessionLimits.OF_NODE);
     }
 
     void restart() {
         timers.clear();
-        peer = new Peer(setup(), host, UnaryOperator.identity(), town.programs);
+        peer = new Peer(setup(), host, senses, programs);
         take(new Input.Start(journal));
         assertEquals(Long.MIN_VALUE, node().wakeMillis(), "the node has acted before it could know of a restore");
         List.copyOf(neighbours).stream()
@@ -107,7 +121,7 @@ final class Resident {
     }
 
     void compact() {
-        journal = new ArrayList<>(Peer.compacted(setup(), nowNanos(), journal));
+        journal = new ArrayList<>(new JournalThinning(setup()).thinned(journal, bytes -> true));
     }
 
     Backup backup() {
@@ -117,7 +131,7 @@ final class Resident {
     void restore(Backup backup) {
         store = copyOf(backup.store());
         journal = new ArrayList<>(backup.journal());
-        V3Setup.markRestored(store, List.of());
+        LedgerSetup.markRestored(store, List.of());
         restart();
     }
 
@@ -179,8 +193,8 @@ final class Resident {
         return peer;
     }
 
-    V3Ledger ledger() {
-        return ProtocolV3.ledger(peer).orElseThrow();
+    PeerLedger ledger() {
+        return peer.ledger();
     }
 
     LedgerNode node() {
@@ -211,7 +225,11 @@ final class Resident {
             Parcel sent = town.encodes ? new Parcel.Bytes(payload.bytes()) : payload;
             assertEquals(payload.length(), sent.length());
             if (!town.isCut.test(Resident.this, receiver) && !town.isLost.test(Resident.this, sent)) {
-                town.after(40, () -> receiver.take(new Input.MessageReceived(index, sent)));
+                town.after(40, () -> {
+                    Input.MessageReceived message = new Input.MessageReceived(index, sent);
+                    town.beforeDelivery.accept(receiver, message);
+                    receiver.take(message);
+                });
             }
         }
 
@@ -264,11 +282,6 @@ final class Resident {
         }
 
         @Override
-        public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-            return false;
-        }
-
-        @Override
         public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
             Configuration before = machines.put(session, outcome.next());
             if (outcome.next().state().name().equals("STARTING")
@@ -278,13 +291,9 @@ final class Resident {
         }
 
         @Override
-        public void refused(SessionRefusal reason, String detail) {}
-
-        @Override
-        public void learnt(GossipItem item) {}
-
-        @Override
-        public void proved(ConflictProof proof) {}
+        public void refused(SessionRefusal reason, String detail) {
+            sessionRefusals++;
+        }
 
         @Override
         public void refused(PeerRefusal reason, String detail) {

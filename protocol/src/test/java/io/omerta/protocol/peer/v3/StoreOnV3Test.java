@@ -172,7 +172,7 @@ class StoreOnV3Test {
         Town town = Town.founded(3, 1);
         Rental rental = town.get(0).rent(town.get(1), CREDIT);
         town.run(2);
-        V3Setup setup = V3Setup.of(town.reader, store, town.get(0).id, Town.RATE);
+        LedgerSetup setup = LedgerSetup.of(town.reader, store, town.get(0).id, Town.RATE);
         StoredTrust trust = new StoredTrust(setup);
         town.residents.forEach(peer -> trust.set(peer.id, BALANCE, 0));
         trust.account().convict(town.get(2).id, 0);

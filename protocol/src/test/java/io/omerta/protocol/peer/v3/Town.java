@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Appointment;
@@ -37,7 +38,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Whole peers of protocol v3 on a simulated network. Peer 0 is the steward. Messages take 40 ms. */
+/** Whole peers on a simulated network. Peer 0 is the steward. Messages take 40 ms. */
 final class Town {
     static final long CREDIT = 1_000_000;
     static final long RATE = 6 * CREDIT;
@@ -48,9 +49,7 @@ final class Town {
     static final int DAY = MoneyTerms.DAY;
     static final long NANOS_PER_MILLI = 1_000_000;
 
-    static final List<TransactionSpec> TRANSACTIONS = Stream.concat(
-                    Stream.of(ShippedTransactions.ESCROW_LOCK, ShippedTransactions.SETTLEMENT),
-                    ShippedTransactions.ofVersion(3).stream())
+    static final List<TransactionSpec> TRANSACTIONS = Stream.of(ShippedTransactions.values())
             .map(ShippedTransactions::compile)
             .toList();
 
@@ -69,6 +68,9 @@ final class Town {
     /** Sees each frame with its sender, and says whether it is lost. */
     BiPredicate<Resident, Parcel> isLost = (from, frame) -> false;
 
+    /** Sees each frame just before its receiver takes it. */
+    BiConsumer<Resident, Input.MessageReceived> beforeDelivery = (to, message) -> {};
+
     long nowMillis = 1_700_000_000_000L;
     long events;
 
@@ -79,7 +81,7 @@ final class Town {
 
     /** Peers that do not run yet. */
     Town(int size, LedgerTerms terms) {
-        MoneyTerms locks = MoneyTerms.of(Map.of()).withGrace(7L * DAY, 0);
+        MoneyTerms locks = MoneyTerms.ofGrace(7L * DAY);
         reader = new Reader(new Network(Hash.ofWords(1, 2, 3, 4), locks, terms), hasher, identities.verifier());
         programs = Programs.of(TRANSACTIONS, hasher, identities.verifier(), 16, 16);
         for (int i = 0; i < size; i++) {
@@ -95,12 +97,12 @@ final class Town {
     }
 
     /** All have the same balance. The listed ones form a ring, and each of the others is linked to the steward. */
-    Town found(int listed, int witnesses, UnaryOperator<V3Setup> choices) {
+    Town found(int listed, int witnesses, UnaryOperator<LedgerSetup> choices) {
         Map<PeerId, Long> balances = new TreeMap<>();
         residents.forEach(resident -> balances.put(resident.id, BALANCE));
         Founding founding = Founding.of(reader, get(0).identity, ids(0, listed), ids(0, witnesses), balances);
         residents.forEach(
-                each -> each.begin(founding.newStore(), store -> choices.apply(V3Setup.of(founding, store, RATE))));
+                each -> each.begin(founding.newStore(), store -> choices.apply(LedgerSetup.of(founding, store, RATE))));
         for (int i = 0; i < residents.size(); i++) {
             link(get(i), get(i < listed ? (i + 1) % listed : 0));
         }
@@ -117,7 +119,7 @@ final class Town {
         Town town = new Town(size, LedgerTerms.STANDARD);
         PeerId founder = town.get(0).id;
         for (Resident resident : town.residents) {
-            resident.begin(stores.get(), store -> V3Setup.of(town.reader, store, founder, RATE));
+            resident.begin(stores.get(), store -> LedgerSetup.of(town.reader, store, founder, RATE));
             resident.take(new MemberCommand.Follow(new Appointment(founder, "first")).toInput());
             town.residents.subList(0, resident.index).forEach(other -> town.link(resident, other));
         }

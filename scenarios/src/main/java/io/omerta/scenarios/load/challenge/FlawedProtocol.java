@@ -47,9 +47,7 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
             changed = patched(ChangedTransactions.NONE, version.patches());
         }
         return ProtocolParameters.compile(
-                        ProtocolChanges.checked(changed),
-                        new TreeMap<>(),
-                        ShippedTransactions.ofVersion(3).size())
+                        ProtocolChanges.checked(changed), new TreeMap<>(), ShippedTransactions.values().length)
                 .known();
     }
 

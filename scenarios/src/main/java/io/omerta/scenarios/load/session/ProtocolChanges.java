@@ -40,7 +40,7 @@ public final class ProtocolChanges {
     public record Changed(ChangedTransactions changes, List<ProtocolModel> models) {}
 
     /** In the order of their ids. */
-    static final List<ShippedTransactions> TRANSACTIONS = ShippedTransactions.ofVersion(3);
+    static final List<ShippedTransactions> TRANSACTIONS = List.of(ShippedTransactions.values());
 
     private static final int LONGEST_TEXT = 10_000;
     public static final int LONGEST_FILE = 1 << 20;

@@ -6,7 +6,6 @@ import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -115,10 +113,6 @@ public final class ProtocolParameters {
     public static SessionProtocol compile(
             ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
         List<TransactionSpec> transactions = new ArrayList<>();
-        // A peer cannot be built without these.
-        ShippedTransactions.ofVersion(1)
-                .subList(0, 3)
-                .forEach(first -> transactions.add(CompiledModels.of(ShippedModels.of(first), new TreeMap<>())));
         (changed == null ? models() : changed.models())
                 .forEach(model -> transactions.add(CompiledModels.of(model, own(model, given))));
         return new SessionProtocol(transactions, count, changed == null ? ChangedTransactions.NONE : changed.changes());

@@ -114,7 +114,7 @@ public record TextFile(String text, String sha256) {
                     file,
                     "",
                     "no such file"
-                            + RemovedNames.scenario(file)
+                            + RemovedNames.scenario(file.normalize().toString())
                                     .map(row -> "; " + row.hint())
                                     .orElseGet(() -> nearest(file, elsewhere)));
         } catch (AccessDeniedException e) {

@@ -119,10 +119,7 @@ public final class MindSchema implements MindKinds {
     private static final Key<List<String>> SUCCESSES = Key.withDefault(
             "successes", states(), "[02@3.Consumer.PAID]", "States in which a session has gone well for them.");
     private static final Key<List<String>> FAILURES = Key.withDefault(
-            "failures",
-            states(),
-            "[00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@3.Consumer.UNCLOSED]",
-            "States in which it has not.");
+            "failures", states(), "[00@2.Consumer.FAILED, 02@3.Consumer.UNCLOSED]", "States in which it has not.");
 
     private static final Key<String> DECISIONS = Key.required(
             "decisions",

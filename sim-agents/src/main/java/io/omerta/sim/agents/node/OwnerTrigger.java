@@ -65,7 +65,7 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
     /** Whether the node does not call it by itself, and every parameter is one that an agent can give, or that its node gives by itself. */
     boolean isForAgents() {
         return (!isCheckup(transaction) || isOnRequest())
-                && !(ShippedTransactions.isClosing(transaction) && name().equals("rest"))
+                && !(ShippedTransactions.CLOSING_V3.id().equals(transaction) && name().equals("rest"))
                 && !(transaction.equals(ShippedTransactions.METERING.id()) && name().equals("renews"))
                 && model.parameters().stream()
                         .allMatch(parameter -> parameter.type() instanceof Type.Scalar

@@ -6,7 +6,6 @@ import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.language.model.TriggerModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.agents.decision.LegalAction;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ public final class OwnerTriggers {
         Set<String> called = new LinkedHashSet<>();
         for (TransactionSpec transaction : protocol.known()) {
             for (CompositionModel call : transaction.model().compositions()) {
-                called.add(asCalled(call.transaction()) + "." + call.targetActor() + "." + call.trigger());
+                called.add(call.transaction() + "." + call.targetActor() + "." + call.trigger());
             }
         }
         Set<String> asked = new LinkedHashSet<>();
@@ -39,8 +38,7 @@ public final class OwnerTriggers {
             for (ActorModel actor : transaction.model().actors()) {
                 for (TriggerModel trigger : actor.triggers()) {
                     OwnerTrigger candidate = new OwnerTrigger(id, actor, trigger);
-                    if (!called.contains(asCalled(id) + "." + actor.name() + "." + trigger.name())
-                            && candidate.isForAgents()) {
+                    if (!called.contains(id + "." + actor.name() + "." + trigger.name()) && candidate.isForAgents()) {
                         triggers.add(candidate);
                     }
                 }
@@ -55,11 +53,6 @@ public final class OwnerTriggers {
                 }
             }
         }
-    }
-
-    /** A call of 02@2 reaches its successor in protocol v3. */
-    private static String asCalled(String id) {
-        return id.equals(ShippedTransactions.CLOSING_V3.id()) ? ShippedTransactions.CLOSING.id() : id;
     }
 
     List<OwnerTrigger> offeredWith(Authority authority) {

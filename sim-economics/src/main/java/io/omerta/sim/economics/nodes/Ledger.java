@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -62,7 +61,7 @@ final class Ledger {
 
     Ledger(EventKernel kernel, NodesStudy.Rules rules, long grantMicros, RandomStream random) {
         this.kernel = kernel;
-        MoneyTerms locks = MoneyTerms.of(new TreeMap<>()).withGrace((long) rules.graceDays() * MoneyTerms.DAY, 0);
+        MoneyTerms locks = MoneyTerms.ofGrace((long) rules.graceDays() * MoneyTerms.DAY);
         this.network = new Network(hash(-1), locks, LedgerTerms.STANDARD);
         this.providers = new Providers(this, rules.memberTrustSeconds());
         this.history = new History(new PlainStore(), network.ledger(), Stewardship.founding(grantMicros), providers);

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The members of one club, with their common terms and the connections between them. */
 final class Club {
@@ -70,7 +69,8 @@ final class Club {
         }
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         spec.without().forEach(rules::remove);
-        this.terms = MoneyTerms.of(new TreeMap<>()).with(rules).withGrace((long) spec.graceDays() * MoneyTerms.DAY, 0);
+        this.terms =
+                MoneyTerms.ofGrace((long) spec.graceDays() * MoneyTerms.DAY).with(rules);
     }
 
     Member member(int node) {
@@ -124,7 +124,7 @@ final class Club {
     void requireInvariants() {
         for (Member member : members) {
             Optional.ofNullable(member.peer)
-                    .flatMap(Peer::money)
+                    .map(Peer::ledger)
                     .ifPresent(ledger -> ledger.requireInvariants(name(member.node)));
         }
     }

@@ -5,12 +5,11 @@ import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.V3Observer;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -26,7 +25,6 @@ import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The nodes of a club, their owners and their audit. Nodes are silent while nothing happens, and so is the model. */
@@ -62,24 +60,23 @@ final class ClubLedgers {
 
     /** As a member's node has it, or had it last. Empty while it has not started on its present disk. */
     static Optional<LedgerNode> ledger(Member member) {
-        return Optional.ofNullable(member.peer).flatMap(ProtocolV3::ledger).map(V3Ledger::node);
+        return Optional.ofNullable(member.peer).map(Peer::ledger).map(PeerLedger::node);
     }
 
     Machine node(Member member) {
         Watch watch = new Watch(member);
         PeerId steward = parts.keys().appointment(member.node).steward();
         Peer.Setup setup = new Peer.Setup(
-                        member.identity,
-                        member.chain,
-                        club.spec.protocol().known(),
-                        club.addresses(),
-                        new TreeMap<>(),
-                        parts.trade().vms(member),
-                        NodeLimits.V3)
-                .with(V3Setup.of(reader, member.store, steward, Club.RATE_MICROS)
+                member.identity,
+                member.chain,
+                club.spec.protocol().known(),
+                club.addresses(),
+                parts.trade().vms(member),
+                LedgerSetup.of(reader, member.store, steward, Club.RATE_MICROS)
                         .withMemberTrustMicros(
                                 settings.memberTrustNanos() / VirtualTime.SECOND * Club.RATE_MICROS / MoneyTerms.HOUR)
-                        .withObserver(watch));
+                        .withObserver(watch),
+                SessionLimits.OF_NODE);
         MoneyObserver declines = new MoneyObserver() {
             @Override
             public void declined(PeerId consumer, Decline reason) {

@@ -5,9 +5,10 @@ import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerObserver;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -30,7 +31,7 @@ final class ClubNode implements Machine {
         if (member.isCopy) {
             member.isCopy = false;
             member.restoredMinute = club.minute();
-            V3Setup.markRestored(member.store, member.inviter < 0 ? List.of() : List.of(club.peer(member.inviter)));
+            LedgerSetup.markRestored(member.store, member.inviter < 0 ? List.of() : List.of(club.peer(member.inviter)));
         }
         this.peer = new Peer(setup, observer, UnaryOperator.identity(), club.programs);
     }
@@ -47,7 +48,7 @@ final class ClubNode implements Machine {
 
     private void start(long nowNanos, Effects effects) {
         if (member.journal.size() > Math.max(COMPACTED_FROM_ENTRIES, 2 * member.compactedEntries)) {
-            member.journal = new ArrayList<>(Peer.compacted(setup, nowNanos, member.journal));
+            member.journal = new ArrayList<>(new JournalThinning(setup).thinned(member.journal, bytes -> true));
             member.compactedEntries = member.journal.size();
         }
         member.peer = peer;

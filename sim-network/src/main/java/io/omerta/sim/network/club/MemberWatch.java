@@ -1,7 +1,5 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
@@ -40,10 +38,4 @@ record MemberWatch(Member member, ClubTrade trade, MoneyObserver ofMoney) implem
 
     @Override
     public void refused(PeerRefusal reason, String detail) {}
-
-    @Override
-    public void learnt(GossipItem item) {}
-
-    @Override
-    public void proved(ConflictProof proof) {}
 }

@@ -29,13 +29,14 @@ final class Acquaintances {
     private final Membership members;
     private final SessionsSpec spec;
     private final MoneyTerms terms;
+    private final SortedMap<PeerId, Long> grants = new TreeMap<>();
     private final List<SortedMap<PeerId, Long>> introduced = new ArrayList<>();
 
     Acquaintances(SessionPopulation population, SessionsSpec spec, Overlay overlay) {
         this.population = population;
         this.members = population.members();
         this.spec = spec;
-        SortedMap<PeerId, Long> grants = new TreeMap<>();
+
         List<SortedMap<PeerId, Long>> traded = new ArrayList<>();
         for (int node = 0; node < population.nodes(); node++) {
             PeerId peer = population.peer(node);
@@ -46,9 +47,8 @@ final class Acquaintances {
         }
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         rules.removeAll(spec.metered().without());
-        this.terms = MoneyTerms.of(grants)
-                .with(rules)
-                .withGrace((long) spec.metered().graceDays() * MoneyTerms.DAY, 0);
+        this.terms = MoneyTerms.ofGrace((long) spec.metered().graceDays() * MoneyTerms.DAY)
+                .with(rules);
         for (int node = 0; node < population.nodes(); node++) {
             List<Integer> partners = neighbours(overlay, node);
             partners.addAll(population.isConsumer(node) ? population.providersOf(node) : List.of());
@@ -78,8 +78,13 @@ final class Acquaintances {
     private SortedMap<PeerId, Long> introductions(int node) {
         return Anchors.introductions(
                 population.peer(node),
-                terms.grantsMicros(),
+                grants,
                 members.isOriginal(node) ? List.of() : List.of(population.peer(members.inviter(node))));
+    }
+
+    /** What the first members begin with. */
+    SortedMap<PeerId, Long> grantsMicros() {
+        return grants;
     }
 
     MoneyTerms terms() {

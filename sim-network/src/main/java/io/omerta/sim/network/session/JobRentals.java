@@ -229,8 +229,8 @@ final class JobRentals {
             }
             case "01@2.ENDED" -> ended(rental);
             case "00@2.LOCKED" -> locked(key.session());
-            case "00@2.FAILED", "00@2.ABANDONED", "00@2.UNWANTED" -> close(key.session());
-            case "02@2.PAID", "02@2.UNCLOSED", "02@3.PAID", "02@3.UNCLOSED" -> {
+            case "00@2.FAILED" -> close(key.session());
+            case "02@3.PAID", "02@3.UNCLOSED" -> {
                 long micros = SessionPayment.micros(outcome.next());
                 rental.paidMicros += micros;
                 metrics.paidMicros += micros;

@@ -38,9 +38,4 @@ public final class ProviderMachines implements ComputePort {
     public boolean isConnected(Hash session, PeerId provider) {
         return reaches.test(session, provider) && runs.test(session);
     }
-
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return false;
-    }
 }

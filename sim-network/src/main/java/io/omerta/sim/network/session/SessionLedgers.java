@@ -10,7 +10,7 @@ import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.Traffic;
-import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
@@ -102,7 +102,7 @@ final class SessionLedgers {
     }
 
     private Optional<LedgerNode> ledgerOf(int node) {
-        return facts.peers().money(node).map(money -> ((V3Ledger) money).node());
+        return facts.peers().money(node).map(money -> ((PeerLedger) money).node());
     }
 
     List<SessionCheck> checks() {

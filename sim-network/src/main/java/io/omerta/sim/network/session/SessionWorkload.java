@@ -3,7 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;

@@ -5,8 +5,8 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.v3.Founding;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.V3Observer;
-import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The founding of a simulated network, and the disks of its nodes. Balances are admissions that every node begins with. */
 final class V3Nodes {
@@ -66,16 +65,13 @@ final class V3Nodes {
         this.memberMicros =
                 Price.ofSeconds(ledger.memberTrustNanos() / VirtualTime.SECOND, rateMicros, MoneyTerms.AMOUNT_MAX);
         Identities identities = population.identities();
-        MoneyTerms locks = MoneyTerms.of(new TreeMap<>())
-                .with(acquaintances.terms().rules())
-                .withGrace((long) spec.metered().graceDays() * MoneyTerms.DAY, 0);
-        Network network = new Network(NETWORK, locks, ledger.terms());
+        Network network = new Network(NETWORK, acquaintances.terms(), ledger.terms());
         this.founding = Founding.of(
                 new Reader(network, identities.hasher(), identities.verifier()),
                 population.identity(offices.steward()),
                 offices.listed().stream().mapToObj(population::peer).toList(),
                 offices.witnesses(),
-                acquaintances.terms().grantsMicros());
+                acquaintances.grantsMicros());
     }
 
     V3Offices offices() {
@@ -99,16 +95,16 @@ final class V3Nodes {
     }
 
     /** Of the next peer that a starting node makes. */
-    V3Setup nextSetup(int node, V3Observer observer) {
+    LedgerSetup nextSetup(int node, V3Observer observer) {
         return setup(node, peers[node]++).withObserver(observer);
     }
 
-    V3Setup setup(int node, int peer) {
+    LedgerSetup setup(int node, int peer) {
         List<HeapStore> stores = disk(node).stores;
         while (stores.size() <= peer) {
             stores.add(founding.newStore());
         }
-        return V3Setup.of(founding, stores.get(peer), rateMicros)
+        return LedgerSetup.of(founding, stores.get(peer), rateMicros)
                 .withIntroduced(acquaintances.introducedMicros(node))
                 .withMemberTrustMicros(memberMicros);
     }
@@ -151,7 +147,7 @@ final class V3Nodes {
         if (disk.stores.isEmpty()) {
             disk.stores.add(founding.newStore());
         }
-        disk.stores.forEach(store -> V3Setup.markRestored(store, List.of()));
+        disk.stores.forEach(store -> LedgerSetup.markRestored(store, List.of()));
         disks.put(node, disk);
     }
 }

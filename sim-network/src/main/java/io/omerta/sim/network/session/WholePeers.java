@@ -1,24 +1,23 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.envelope.Refusal;
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.AddressBook;
-import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.v3.statement.Statement;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
@@ -40,7 +38,7 @@ import java.util.function.UnaryOperator;
 /** Makes the peers of simulated nodes, set up as live ones are. */
 final class WholePeers {
     private final V3Nodes disks;
-    private final PeerLimits limits;
+    private final SessionLimits limits;
     private final SessionPopulation population;
     private final List<TransactionSpec> transactions;
     private final Addresses addresses = new Addresses();
@@ -63,7 +61,7 @@ final class WholePeers {
         this.disks = disks;
         this.failures = failures;
         this.reach = reach;
-        this.limits = NodeLimits.V3.with(NodeLimits.V3.sessions().withOpeningsGivingWay(spec.openingsGiveWay()));
+        this.limits = SessionLimits.OF_NODE.withOpeningsGivingWay(spec.openingsGiveWay());
         this.readsOldBlocks = spec.readsOldBlocks();
         this.population = population;
         this.transactions = spec.protocol().known();
@@ -107,7 +105,7 @@ final class WholePeers {
 
     /** The money of an honest node; empty if it is not honest. */
     Optional<PeerLedger> money(int node) {
-        return Optional.ofNullable(running[node]).flatMap(Peer::money);
+        return Optional.ofNullable(running[node]).map(Peer::ledger);
     }
 
     /**
@@ -120,7 +118,7 @@ final class WholePeers {
             SessionObserver sessions,
             Consumer<Struct> heard,
             V3Observer ofLedger) {
-        Peer.Setup setup = withoutLedger(self).with(disks.nextSetup(self.node(), ofLedger));
+        Peer.Setup setup = setup(self, disks.nextSetup(self.node(), ofLedger));
         return new Peer(
                 setup,
                 new Watcher(self.node(), sessions, heard, failures),
@@ -130,18 +128,18 @@ final class WholePeers {
 
     /** As a live node does when it starts. */
     List<byte[]> compacted(Self self, long nowNanos, List<byte[]> journal) {
-        return Peer.compacted(withoutLedger(self).with(disks.setup(self.node(), 0)), nowNanos, journal);
+        return new JournalThinning(setup(self, disks.setup(self.node(), 0))).thinned(journal, bytes -> true);
     }
 
-    private Peer.Setup withoutLedger(Self self) {
+    private Peer.Setup setup(Self self, LedgerSetup ledger) {
         SessionProtocol own = population.faultyProtocol(self.node());
         return new Peer.Setup(
                 self.identity(),
                 self.chain(),
                 own == null ? transactions : own.known(),
                 addresses,
-                new TreeMap<>(),
                 machines(self.node()),
+                ledger,
                 limits);
     }
 
@@ -188,12 +186,6 @@ final class WholePeers {
         public void refused(Refusal reason, String message) {
             sessions.refused(reason, message);
         }
-
-        @Override
-        public void learnt(GossipItem item) {}
-
-        @Override
-        public void proved(ConflictProof proof) {}
 
         @Override
         public void refused(PeerRefusal reason, String detail) {}

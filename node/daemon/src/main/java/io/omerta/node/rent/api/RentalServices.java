@@ -419,10 +419,6 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     }
 
     /** Nobody can look into a machine but its consumer. */
-    @Override
-    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-        return false;
-    }
 
     /** Gives back the VMs that are rented from some peers, and deletes those that they have leased free of charge. */
     public void releaseAll(Predicate<PeerId> peers) {

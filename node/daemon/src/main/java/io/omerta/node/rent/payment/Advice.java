@@ -3,7 +3,6 @@ package io.omerta.node.rent.payment;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -88,7 +87,7 @@ final class Advice {
     }
 
     private static LedgerNode node(Peer peer) {
-        return ProtocolV3.ledger(peer).orElseThrow().node();
+        return peer.ledger().node();
     }
 
     private static String ids(List<PeerId> peers) {

@@ -11,7 +11,6 @@ import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -59,15 +58,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
             "PROVIDER_LEAVES", ProviderFaults.LEFT);
 
     /** Where a lock is still being made; the next one of the account has to wait for it. */
-    private static final Set<String> LOCKING = Set.of(
-            "AWAITING_TURN",
-            "CHECKING_FUNDS",
-            "REQUESTING",
-            "DRAFTING",
-            "PROPOSING",
-            "PROPOSED",
-            "COMPLETING",
-            "WHOLE");
+    private static final Set<String> LOCKING = Set.of("CHECKING_FUNDS", "REQUESTING", "DRAFTING", "PROPOSING", "WHOLE");
 
     private final LivePeer peer;
     private final Predicate<PeerId> connected;
@@ -116,7 +107,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
     private List<PeerId> meters(PeerId provider) {
-        List<PeerId> believed = look(own -> ProtocolV3.ledger(own).orElseThrow().meters()).stream()
+        List<PeerId> believed = look(own -> own.ledger().meters()).stream()
                 .filter(meter -> !meter.equals(provider))
                 .sorted(Comparator.comparing(meter -> !connected.test(meter)))
                 .limit(MoneyLock.CABAL)

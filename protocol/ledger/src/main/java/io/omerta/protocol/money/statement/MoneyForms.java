@@ -1,6 +1,5 @@
 package io.omerta.protocol.money.statement;
 
-import static io.omerta.protocol.wire.TypeDescriptor.Primitive.BOOL;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.HASH;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.INT;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
@@ -89,44 +88,10 @@ public final class MoneyForms {
             new OptionalOf(METERED_RECEIPT),
             "signature",
             SIGNATURE);
-    public static final StructOf WORD =
-            form("Word", "lock", HASH, "paid", UINT, "cap", UINT, "counts", new OptionalOf(BOOL));
-    public static final StructOf NEXT_LOCK = form(
-            "NextLock",
-            "before",
-            HASH,
-            "signers",
-            new ListOf(PEER_ID),
-            "alone_from",
-            TIMESTAMP,
-            "free",
-            UINT,
-            "witnesses",
-            new ListOf(PEER_ID),
-            "line",
-            new ListOf(SIGNED_LOCK));
-    public static final StructOf BALANCE = form("Balance", "account", PEER_ID, "last", HASH, "free", UINT);
-    public static final StructOf PROVEN_CLAIM = form(
-            "ProvenClaim",
-            "lock",
-            SIGNED_LOCK,
-            "receipt",
-            new OptionalOf(RECEIPT),
-            "metered",
-            new OptionalOf(METERED_RECEIPT));
+    public static final StructOf NEXT_LOCK =
+            form("NextLock", "before", HASH, "free", UINT, "line", new ListOf(SIGNED_LOCK));
 
-    public static final StructOf CONTRADICTION = form(
-            "Contradiction",
-            "culprits",
-            new ListOf(PEER_ID),
-            "locks",
-            new ListOf(SIGNED_LOCK),
-            "closings",
-            new ListOf(CLOSING),
-            "totals",
-            new ListOf(METER_TOTAL));
-
-    /** What gossip carries. */
+    /** What can be verified by itself. */
     static final List<StructOf> STATEMENTS = List.of(SIGNED_LOCK, RECEIPT, METERED_RECEIPT, CLOSING);
 
     private MoneyForms() {}

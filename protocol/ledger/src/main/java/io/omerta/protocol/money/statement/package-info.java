@@ -1,8 +1,8 @@
 /**
- * What accounts, providers, witnesses and meters sign, as it travels: the structs of {@code shared/money.omt}, whether their
+ * What accounts, providers and meters sign in a rental, as it travels: the structs of {@code shared/money.omt}, whether their
  * signatures are true, and what they mean to a ledger.
  *
- * <p>Imports {@code money}, {@code crypto}, {@code wire}, {@code gossip} for marks and {@code chain} for its codec.
+ * <p>Imports {@code money}, {@code crypto} and {@code wire}.
  */
 @NullMarked
 package io.omerta.protocol.money.statement;

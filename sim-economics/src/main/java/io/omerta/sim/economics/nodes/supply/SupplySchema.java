@@ -1,7 +1,7 @@
 package io.omerta.sim.economics.nodes.supply;
 
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.supply.Grant;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.sim.economics.nodes.api.Account;
 import io.omerta.sim.economics.nodes.api.Issuer;
 import io.omerta.sim.economics.nodes.api.Supply;
@@ -29,7 +29,7 @@ public final class SupplySchema implements SupplyKinds {
     private static final Key<Long> ADMISSION_GRANT = Key.withDefault(
             "grant",
             AMOUNT,
-            Grant.V3_CREDITS + " cr",
+            LedgerTerms.GRANT_CREDITS + " cr",
             "What each admitted member gets once. A founder's balance counts towards it.");
 
     @Override

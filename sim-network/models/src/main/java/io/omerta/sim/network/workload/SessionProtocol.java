@@ -1,6 +1,5 @@
 package io.omerta.sim.network.workload;
 
-import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.wire.Value;
@@ -32,9 +31,7 @@ public record SessionProtocol(List<TransactionSpec> known, int count, ChangedTra
     /** All transactions of the protocol, however far sessions go. */
     @API(status = API.Status.INTERNAL)
     public List<TransactionSpec> all() {
-        return known.stream()
-                .filter(transaction -> TransactionId.version(transaction.model().id()) > 1)
-                .toList();
+        return known;
     }
 
     /** Values of parameters by transaction and name. */

@@ -11,11 +11,11 @@ import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.v3.Founding;
-import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
@@ -118,9 +118,7 @@ final class Arena {
         if (challenge.planted().contains(Flaw.ALLOWANCE)) {
             rules.remove(MoneyRule.ALLOWANCE);
         }
-        MoneyTerms locks = MoneyTerms.of(new TreeMap<>())
-                .with(rules)
-                .withGrace(challenge.world().graceSeconds(), 0);
+        MoneyTerms locks = MoneyTerms.ofGrace(challenge.world().graceSeconds()).with(rules);
         return new Reader(
                 new io.omerta.protocol.v3.statement.Network(members.hash(new Text(name)), locks, terms),
                 members.hasher,
@@ -160,7 +158,7 @@ final class Arena {
 
     /** To be read only. */
     LedgerNode ledger(int node) {
-        return ProtocolV3.ledger(peer(node)).orElseThrow().node();
+        return peer(node).ledger().node();
     }
 
     /** The signed member list, as opposed to the ledger's part of it. */
@@ -183,7 +181,7 @@ final class Arena {
 
     private Machine honest(int node) {
         Disk disk = disks[node];
-        Peer peer = full.peer(node, setup(node, disk.store()), NodeLimits.V3, new MoneyObserver() {
+        Peer peer = full.peer(node, setup(node, disk.store()), SessionLimits.OF_NODE, new MoneyObserver() {
             public void declined(PeerId consumer, Decline reason) {
                 declines.put(node, reason);
             }
@@ -209,7 +207,7 @@ final class Arena {
     }
 
     /** A young node's allowance is an hour at the rate of its setup. Its VM has a price of its own. */
-    private V3Setup setup(int node, HeapStore store) {
+    private LedgerSetup setup(int node, HeapStore store) {
         SortedMap<PeerId, Long> trusted = new TreeMap<>();
         members.peers(challenge.honest())
                 .forEach(peer -> trusted.put(peer, challenge.world().trustMicros()));
@@ -219,7 +217,7 @@ final class Arena {
                 .forEach(account -> trusted.put(members.peer(account.name()), account.trustMicros()));
         trusted.remove(members.peer(node));
         trusted.values().removeIf(micros -> micros == 0);
-        return V3Setup.of(founding, store, challenge.world().allowanceMicros())
+        return LedgerSetup.of(founding, store, challenge.world().allowanceMicros())
                 .withIntroduced(trusted)
                 .withMemberTrustMicros(memberTrustMicros())
                 .withObserver(watch.observer(node));
@@ -244,7 +242,7 @@ final class Arena {
     void restore(int node, Disk backup, long backupSeconds) {
         network.control().crash(node, true);
         disks[node] = new Disk(backup.store().copy(), backup.journal());
-        V3Setup.markRestored(disks[node].store(), List.of());
+        LedgerSetup.markRestored(disks[node].store(), List.of());
         watch.restored(node, backupSeconds);
         network.control().restart(node);
     }
@@ -276,7 +274,7 @@ final class Arena {
         full.at(node, (nowNanos, input, effects) -> {
             Iterator<Statement> rest = statements.get().iterator();
             while (rest.hasNext()) {
-                Parcel frame = ProtocolV3.telling(members.peer(from), nextMessage(rest, encoding));
+                Parcel frame = Frame.telling(members.peer(from), nextMessage(rest, encoding));
                 step(node, nowNanos, new Input.MessageReceived(from, frame), effects);
             }
         });

@@ -1,26 +1,24 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.gossip.ConflictProof;
-import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
@@ -103,18 +101,17 @@ final class FullNodes {
     }
 
     /** A peer for an honest node, which has taken no input. */
-    Peer peer(int node, LedgerSetup ledger, PeerLimits limits, MoneyObserver observer) {
+    Peer peer(int node, LedgerSetup ledger, SessionLimits limits, MoneyObserver observer) {
         NodeIdentity identity = members.identity(members.peer(node));
         Surroundings around = new Surroundings(node, observer);
         Peer.Setup setup = new Peer.Setup(
-                        identity,
-                        Chain.begin(1000 * Members.EPOCH_SECONDS, identity.signer(), members.hasher),
-                        transactions,
-                        around,
-                        new TreeMap<>(),
-                        around,
-                        limits)
-                .with(ledger);
+                identity,
+                Chain.begin(1000 * Members.EPOCH_SECONDS, identity.signer(), members.hasher),
+                transactions,
+                around,
+                around,
+                ledger,
+                limits);
         return new Peer(setup, around, UnaryOperator.identity(), programs);
     }
 
@@ -215,11 +212,6 @@ final class FullNodes {
         }
 
         @Override
-        public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
-            return false;
-        }
-
-        @Override
         public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
             attacker.observe(session, outcome.next());
             hires.observe(node, session, outcome.next());
@@ -238,11 +230,5 @@ final class FullNodes {
 
         @Override
         public void refused(PeerRefusal reason, String detail) {}
-
-        @Override
-        public void learnt(GossipItem item) {}
-
-        @Override
-        public void proved(ConflictProof proof) {}
     }
 }

@@ -5,7 +5,6 @@ import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.peer.V2Frames;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.overlay.Overlay;
@@ -82,7 +81,7 @@ final class V3Links implements Connections.Listener {
                     if (Frame.mail(payload) != null) {
                         wire.send(arena.nodes(), payload);
                     }
-                } else if (areLinked(node, to) && lagSeconds > 0 && V2Frames.isMoney(payload)) {
+                } else if (areLinked(node, to) && lagSeconds > 0 && Frame.isMoney(payload)) {
                     arena.after(lagSeconds, "delayed message", () -> deliver(node, to, payload));
                 } else if (areLinked(node, to)) {
                     wire.send(to, payload);

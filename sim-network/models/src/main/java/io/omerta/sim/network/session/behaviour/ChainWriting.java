@@ -72,7 +72,7 @@ final class ChainWriting implements MoneyAttacker.Plot {
         long[] graces = {0, Math.min(MoneyTerms.DAY, lock.graceSeconds()), lock.graceSeconds()};
         Struct rival = written.rival(lock, written.name(mule), amount, graces[(int) draws.nextBelow(graces.length)]);
         // From then on, the delays fall on both sides of the last moment for a claim.
-        long nearDeadline = Math.max(0, written.read(rival).deadlineSeconds() - 2 * HOUR - desk.nowSeconds());
+        long nearDeadline = Math.max(0, written.read(rival).serveUntilSeconds() - desk.nowSeconds());
         long delay = delay();
         desk.tell(delay, some(), List.of(rival));
         for (long claims = draws.nextBelow(3); claims > 0; claims--) {

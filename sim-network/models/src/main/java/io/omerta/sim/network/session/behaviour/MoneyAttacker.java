@@ -3,10 +3,8 @@ package io.omerta.sim.network.session.behaviour;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
-import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.peer.ProtocolV3;
-import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Struct;
@@ -71,7 +69,8 @@ final class MoneyAttacker implements Machine {
 
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
-        Effects ofPeer = new TwinEffects(effects, 0, (to, payload) -> !plot.isKeptInTheDark(to) || !isMoney(payload));
+        Effects ofPeer =
+                new TwinEffects(effects, 0, (to, payload) -> !plot.isKeptInTheDark(to) || !Frame.isMoney(payload));
         if (input instanceof Input.TimerFired fired) {
             if (TwinEffects.twinOf(fired.timer()) == 1) {
                 Telling telling = planned.remove(TwinEffects.nameOf(fired.timer()));
@@ -82,7 +81,7 @@ final class MoneyAttacker implements Machine {
                 peer.on(nowNanos, new Input.TimerFired(TwinEffects.nameOf(fired.timer())), ofPeer);
             }
         } else {
-            if (input instanceof Input.MessageReceived message && isMoney(message.parcel())) {
+            if (input instanceof Input.MessageReceived message && Frame.isMoney(message.parcel())) {
                 neighbours.add(message.from());
             } else if (input instanceof Input.Command command
                     && PeerCommand.of(command) instanceof PeerCommand.NeighbourJoined neighbour) {
@@ -113,7 +112,7 @@ final class MoneyAttacker implements Machine {
 
     private void tell(Telling telling, Effects effects) {
         parts.deviated();
-        byte[] message = ProtocolV3.telling(
+        byte[] message = Frame.telling(
                         parts.peer(),
                         telling.statements().stream()
                                 .map(statement -> ByteString.of(CanonicalEncoder.encode(statement)))
@@ -123,10 +122,5 @@ final class MoneyAttacker implements Machine {
                 .stream()
                         .filter(neighbour -> telling.neighbours().test(neighbour))
                         .forEach(neighbour -> effects.send(neighbour, message));
-    }
-
-    private static boolean isMoney(Parcel frame) {
-        Traffic.Kind kind = Traffic.kindOf(frame);
-        return kind == Traffic.Kind.STATEMENTS || kind == Traffic.Kind.GREETING;
     }
 }

@@ -1,0 +1,137 @@
+package io.omerta.protocol.peer.v3;
+
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a peer's ledger begins with.
+ *
+ * @param reader of the network's statements. Simulated peers that share one pass messages without encoding them.
+ * @param store empty, or that of an earlier run of this peer. Only one peer at a time may act on it.
+ * @param founder whom an empty store takes for the steward until a member list reaches the ledger
+ * @param firstMembers the member list of a peer whose journal has none
+ * @param rateMicros the owner's price of an hour
+ * @param introducedMicros the trust limits of a peer that has never run
+ * @param forgivenPercent for how much unreachable time a consumer pays before it ends a rental, as a share of the time in which it
+ *     reached the VM. A minute and a sixtieth are always forgiven
+ * @param memberMicros what a listed member is trusted for
+ */
+public record LedgerSetup(
+        Reader reader,
+        Store store,
+        PeerId founder,
+        Membership firstMembers,
+        long rateMicros,
+        SortedMap<PeerId, Long> introducedMicros,
+        int forgivenPercent,
+        long memberMicros,
+        V3Observer observer) {
+    public static final int FORGIVEN_PERCENT = 10;
+    public static final int FORGIVEN_PERCENT_MAX = 50;
+
+    /** A year; the price of a longer time could overflow. */
+    public static final int MEMBER_HOURS_MAX = 366 * 24;
+
+    /** @throws IllegalArgumentException if a number is out of range */
+    public LedgerSetup {
+        introducedMicros = Collections.unmodifiableSortedMap(new TreeMap<>(introducedMicros));
+        requirePrices(rateMicros, memberMicros);
+        requireWithin("the forgiven share", forgivenPercent, FORGIVEN_PERCENT_MAX, "%");
+    }
+
+    static void requirePrices(long rateMicros, long memberMicros) {
+        requireWithin("the price of an hour", rateMicros, MoneyTerms.RATE_MAX, "micro-credits");
+        requireWithin("the trust in a member", memberMicros, MoneyTerms.AMOUNT_MAX, "micro-credits");
+    }
+
+    /** Of a peer that learns its member list from its owner's commands and its neighbours. */
+    public static LedgerSetup of(Reader reader, Store store, PeerId founder, long rateMicros) {
+        return usual(reader, store, founder, Membership.NONE, rateMicros);
+    }
+
+    /** @param store from {@link Founding#newStore} */
+    public static LedgerSetup of(Founding founding, Store store, long rateMicros) {
+        return usual(founding.reader(), store, founding.appointment().steward(), founding.members(), rateMicros);
+    }
+
+    private static LedgerSetup usual(Reader reader, Store store, PeerId founder, Membership first, long rateMicros) {
+        return new LedgerSetup(
+                reader,
+                store,
+                founder,
+                first,
+                rateMicros,
+                new TreeMap<>(),
+                FORGIVEN_PERCENT,
+                TrustLimits.ofAdmission(rateMicros),
+                V3Observer.NONE);
+    }
+
+    /**
+     * Notes in a store that it comes from a backup. If the next peer on it is the steward, it signs no list, testimony or seal until it
+     * has reconciled with these peers and the listed members, or its owner {@link LedgerCommand.ConfirmRestore confirms}.
+     */
+    public static void markRestored(Store store, Collection<PeerId> knownPeers) {
+        Restoring.mark(store, knownPeers);
+    }
+
+    public LedgerSetup withIntroduced(SortedMap<PeerId, Long> micros) {
+        return new LedgerSetup(
+                reader, store, founder, firstMembers, rateMicros, micros, forgivenPercent, memberMicros, observer);
+    }
+
+    public LedgerSetup withForgivenPercent(int percent) {
+        return new LedgerSetup(
+                reader, store, founder, firstMembers, rateMicros, introducedMicros, percent, memberMicros, observer);
+    }
+
+    /** Trusts a listed member for so many hours at this peer's price. */
+    public LedgerSetup withMemberHours(int hours) {
+        requireWithin("the trust in a member", hours, MEMBER_HOURS_MAX, "hours");
+        return withMemberTrustMicros(
+                Price.ofSeconds((long) hours * MoneyTerms.HOUR, rateMicros, MoneyTerms.AMOUNT_MAX));
+    }
+
+    public LedgerSetup withMemberTrustMicros(long micros) {
+        return new LedgerSetup(
+                reader, store, founder, firstMembers, rateMicros, introducedMicros, forgivenPercent, micros, observer);
+    }
+
+    public LedgerSetup withObserver(V3Observer other) {
+        return new LedgerSetup(
+                reader,
+                store,
+                founder,
+                firstMembers,
+                rateMicros,
+                introducedMicros,
+                forgivenPercent,
+                memberMicros,
+                other);
+    }
+
+    public MoneyTerms terms() {
+        return reader.network().locks();
+    }
+
+    public PeerLedger open(NodeIdentity identity, MoneyObserver ofMoney) {
+        return new PeerLedger(this, identity, ofMoney);
+    }
+
+    private static void requireWithin(String what, long number, long most, String unit) {
+        if (number < 0 || number > most) {
+            throw new IllegalArgumentException(what + " must be 0 to " + most + " " + unit + ", but is " + number);
+        }
+    }
+}
