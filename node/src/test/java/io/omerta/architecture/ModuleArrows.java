@@ -46,6 +46,7 @@ record ModuleArrows(String root) {
                     "cli",
                     List.of(
                             "protocol",
+                            "importer",
                             "sim",
                             "sim.network",
                             "sim.agents",

@@ -1,6 +1,7 @@
 package io.omerta.cli.process;
 
 import io.omerta.http.Http;
+import io.omerta.importer.Importer;
 import io.omerta.node.service.RunningNode;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.host.Machine;
@@ -37,6 +38,7 @@ public final class ProgramModules {
             Http.class,
             Scenario.class,
             UdpMesh.class,
+            Importer.class,
             RunningNode.class);
 
     private ProgramModules() {}

@@ -32,7 +32,7 @@ public final class OwnerTriggers {
             }
         }
         Set<String> asked = new LinkedHashSet<>();
-        protocol.all().forEach(transaction -> asked.addAll(CalledNatives.of(transaction.model())));
+        protocol.known().forEach(transaction -> asked.addAll(CalledNatives.of(transaction.model())));
         for (TransactionSpec transaction : protocol.transactions()) {
             String id = transaction.model().id();
             for (ActorModel actor : transaction.model().actors()) {

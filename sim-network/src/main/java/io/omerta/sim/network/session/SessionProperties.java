@@ -42,7 +42,7 @@ final class SessionProperties {
         Predicate<PeerId> isFaulty = peer -> population.address(peer).stream().anyMatch(honest.negate());
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
-                spec.protocol().all(),
+                spec.protocol().known(),
                 identities.hasher(),
                 identities.verifier(),
                 spec.checkedOneIn(),

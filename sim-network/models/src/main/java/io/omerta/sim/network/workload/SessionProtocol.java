@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The transactions that every node takes part in, compiled once for all replications. Equal if the
  * texts of their files and values of their parameters are.
  *
- * @param known transactions whose records nodes can read, in the order of their ids
+ * @param known all transactions of the protocol, in the order of their ids
  * @param count how many of them nodes take part in, from 00 on
  * @param changes that were made to their files
  */
@@ -25,13 +25,7 @@ public record SessionProtocol(List<TransactionSpec> known, int count, ChangedTra
 
     /** Those that nodes take part in. */
     public List<TransactionSpec> transactions() {
-        return all().stream().limit(count).toList();
-    }
-
-    /** All transactions of the protocol, however far sessions go. */
-    @API(status = API.Status.INTERNAL)
-    public List<TransactionSpec> all() {
-        return known;
+        return known.stream().limit(count).toList();
     }
 
     /** Values of parameters by transaction and name. */
