@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.process.BuildInfo;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "omerta.staged", matches = ".+")
 class PackageContentsIT {
     private static final String VERSION = BuildInfo.ofProcess().version();
-    private static final String ALIAS = "-0.1.0-SNAPSHOT.jar";
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)[^)\\s]*\\)");
     private static final Pattern LOADED = Pattern.compile("<(?:script|img|link)\\b[^>]* (?:src|href)=\"([^\"]+)");
     private static final Pattern NOTICE = Pattern.compile("(?m)^(\\S+\\.jar)\n  licence: (.*)\n(  notice: )?");
@@ -100,8 +97,7 @@ class PackageContentsIT {
     @Test
     void theNoticesAndTheSbomListExactlyTheBundledLibraries() throws IOException {
         Set<String> bundled = new TreeSet<>();
-        files("lib/.*(?<!" + ALIAS + ")")
-                .forEach(jar -> bundled.add(jar.getFileName().toString()));
+        files("lib/.*").forEach(jar -> bundled.add(jar.getFileName().toString()));
         Set<String> libraries = new TreeSet<>();
         for (JsonNode component : json("sbom.cdx.json").path("components")) {
             String name = component.path("name").asText();
@@ -152,20 +148,6 @@ class PackageContentsIT {
                             .sorted()
                             .map(name -> name.replaceAll("librocksdbjni-|\\..*", ""))
                             .toList());
-        }
-    }
-
-    @Test
-    void theJarNamesInOlderPluginProjectsLeadToTheModules() throws IOException {
-        List<Path> aliases = files("lib/.*" + ALIAS);
-        assertEquals(15, aliases.size());
-        for (Path alias : aliases) {
-            try (URLClassLoader loader =
-                    new URLClassLoader(new URL[] {alias.toUri().toURL()}, null)) {
-                String found = String.valueOf(loader.getResource("io/omerta/"));
-                assertTrue(
-                        found.contains(alias.getFileName().toString().replace(ALIAS, ".jar!")), alias + ": " + found);
-            }
         }
     }
 

@@ -3,8 +3,10 @@ package io.omerta.protocol.money;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /** The defences of a node's trust limits. A node has all of them; an experiment removes one to show that an attack then succeeds. */
+@API(status = API.Status.STABLE)
 public enum MoneyRule {
     /** Trust that is at risk is not risked again. */
     BOOK,
