@@ -44,7 +44,7 @@ class Offer:
     """What a provider rents out: `available` VMs of up to this size.
 
     `provider` is its key. `provider_id` and `provider_name` are the same in all answers, and `providers` takes either.
-    The node asks the offer of `rank` 1 first, and `rank_reason` says why. Only protocol v3 has `complaints`.
+    The node asks the offer of `rank` 1 first, and `rank_reason` says why.
     `seconds_max` is the longest time that can be had now, or None if renewals have no end.
     """
 

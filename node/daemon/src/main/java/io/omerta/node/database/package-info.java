@@ -1,5 +1,5 @@
 /**
- * The store of protocol v3 on disk, in an embedded RocksDB. Start at {@link io.omerta.node.database.DiskStore}. Only {@code Database}
+ * The store of the ledger on disk, in an embedded RocksDB. Start at {@link io.omerta.node.database.DiskStore}. Only {@code Database}
  * and {@code NativeCode} know that library.
  */
 @NullMarked

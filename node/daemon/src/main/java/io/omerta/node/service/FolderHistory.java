@@ -85,8 +85,13 @@ public final class FolderHistory implements AutoCloseable {
                 ? owner().orElseThrow(() ->
                         new NodeRefusedException("no node has run on this history yet; start it, or name an account"))
                 : find(peer);
-        return new AccountStatement(stored, account, names::text, out)
-                .print(past.filter(own -> own.owner().equals(account)).orElse(null), progress);
+        return new AccountStatement(
+                        stored,
+                        account,
+                        past.filter(own -> own.owner().equals(account)).orElse(null),
+                        names::text,
+                        out)
+                .print(progress);
     }
 
     private Optional<PeerId> owner() {

@@ -168,7 +168,7 @@ public final class ProviderRecords {
     }
 
     /**
-     * Adds to a provider's record. On protocol v3, a completed session or a failure also counts for its risk.
+     * Adds to a provider's record. A completed session or a failure also counts for its risk.
      *
      * @param blame for a failure, unless this node {@link #wasAbsent}
      * @param sinceMillis when the rental or job began
@@ -186,7 +186,7 @@ public final class ProviderRecords {
         }
     }
 
-    /** Whether this node has just been stopped, suspended or cut off, after that time. Known only on protocol v3. */
+    /** Whether this node has just been stopped, suspended or cut off, after that time. Not known without a ledger. */
     public boolean wasAbsent(long sinceMillis) {
         ProviderRisks risks = preference().risks();
         return risks != null && risks.wasAbsent(sinceMillis);

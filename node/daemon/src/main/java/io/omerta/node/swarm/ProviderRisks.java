@@ -24,7 +24,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A live node's {@link RiskBudget} and {@link Complaints}, kept on disk. Only on protocol v3. For use by several threads. */
+/** A live node's {@link RiskBudget} and {@link Complaints}, kept on disk. For use by several threads. */
 public final class ProviderRisks {
     /** A complaint as it is shown to the owner. */
     public record Shown(PeerId accuser, long atSeconds, int weightPermille, boolean isOwn) {}

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints all that has changed one account's balance, line by line and the oldest first, with a running sum. */
@@ -22,18 +23,28 @@ public final class AccountStatement {
     private final PeerId account;
     private final Function<PeerId, String> names;
     private final Consumer<String> out;
+    private final @Nullable PastMoney past;
     private final String format;
     private long sumMicros;
 
+    /** @param past of this account, if it is known; its payments are in the base already, so their lines have no balance */
     public AccountStatement(
-            StoredHistory stored, PeerId account, Function<PeerId, String> names, Consumer<String> out) {
+            StoredHistory stored,
+            PeerId account,
+            @Nullable PastMoney past,
+            Function<PeerId, String> names,
+            Consumer<String> out) {
         this.stored = stored;
         this.ledger = stored.history().ledger();
         this.account = account;
         this.names = names;
         this.out = out;
-        int nameColumns = ledger.accounts().keySet().stream()
-                .mapToInt(peer -> names.apply(peer).length())
+        this.past = past;
+        Stream<String> pastPeers = Stream.ofNullable(past)
+                .flatMap(own -> own.payments().stream())
+                .map(payment -> PastMoney.peer(payment, names));
+        int nameColumns = Stream.concat(ledger.accounts().keySet().stream().map(names), pastPeers)
+                .mapToInt(String::length)
                 .reduce("peer".length(), Math::max);
         this.format = "  %-20s  %-" + nameColumns + "s  %12s  %5s  %12s  %s";
     }
@@ -41,10 +52,9 @@ public final class AccountStatement {
     /**
      * Returns whether the lines add up to the ledger's balance.
      *
-     * @param past of this account, if it is known; its payments are in the base already, so their lines have no balance
      * @param progress is called after each statement of the history
      */
-    public boolean print(@Nullable PastMoney past, Runnable progress) {
+    public boolean print(Runnable progress) {
         Account state = ledger.account(account);
         out.accept("account: " + names.apply(account));
         print("time", "peer", "credits", "fee", "balance", "for");

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The health of a ledger of protocol v3 at one moment, without words.
+ * The health of a ledger at one moment, without words.
  *
  * @param isFetching whether the node is reconciling with a neighbour
  * @param newestSteward who signs the next member list; while a handover waits for its heads, not the steward in force

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code omerta node status} says about a ledger of protocol v3: two lines while all is well. */
+/** What {@code omerta node status} says about the ledger: two lines while all is well. */
 public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, String> names) {
     /** A witness testifies at least every ten minutes, so one that has taken this long is away. */
     private static final long LATE_MILLIS = 15 * 60_000;
