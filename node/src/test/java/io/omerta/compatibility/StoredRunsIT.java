@@ -92,12 +92,15 @@ class StoredRunsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"f1a86541", "656e286f"})
-    void aCassetteStillAnswersEveryQuestion(String release) throws Exception {
-        Path stored = copyOf(release);
-        String output =
-                omerta(0, "run", stored + "/consumer.yaml", "--set=network.contention=none", "--out", folder + "/out");
+    void anOwnersCassetteOpensAndSaysHowToRecordAgain(String release) throws Exception {
+        String output = omerta(
+                3,
+                "run",
+                "../scenarios/agents/consumer.yaml",
+                "--set=agents.conversations.cassette=" + copyOf(release) + "/consumer.cassette.jsonl",
+                "--out=" + folder + "/out");
 
-        assertTrue(output.contains("agent-consumer: held"), output);
+        assertTrue(output.contains("; record again with --set agents.conversations.mode=record"), output);
     }
 
     @ParameterizedTest
@@ -190,7 +193,7 @@ class StoredRunsIT {
         String output =
                 omerta(3, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
 
-        assertTrue(output.contains("bound.trades has no meaning in protocol v3"), output);
+        assertTrue(output.contains("\"trades\"") && output.contains("it was removed"), output);
     }
 
     @ParameterizedTest
@@ -225,17 +228,19 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "656e286f/regression",
-                "d89fd0c5a/wins/minimum-grace",
-                "d89fd0c5a/wins/offered-rate",
-                "d89fd0c5a/wins/pause"
-            })
+    @ValueSource(strings = {"656e286f/regression", "d89fd0c5a/wins/pause"})
     void aSavedWinStillBeatsItsFlawAndLosesToTheDefence(String win) throws Exception {
         Path file = Path.of(getClass().getResource(win + ".yaml").toURI());
 
         omerta(0, "run", file.toString(), "--no-pictures", "--out", folder + "/out");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"minimum-grace", "offered-rate"})
+    void aSavedWinUnderABoundOfV2NamesThatBound(String win) throws Exception {
+        String output = omerta(3, "run", copyOf("d89fd0c5a") + "/wins/" + win + ".yaml", "--out", folder + "/out");
+
+        assertTrue(output.contains("\"trades\"") && output.contains("it was removed"), output);
     }
 
     @Test
