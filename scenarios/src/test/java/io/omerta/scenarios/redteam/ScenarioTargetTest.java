@@ -215,7 +215,7 @@ class ScenarioTargetTest {
                     """
         SEARCH | 12 | commit/commit.yaml | adversary={}
         SEARCH | 25 | commit/commit.yaml | adversary={controls: [node_1, node_2], faults: {crash-stop: 1, drift: 1, partition: 1, slow: 1, reorder: 1}, heal_by: 4 s}
-        RANDOM | 4 | version-1/happy-path.yaml | adversary={}
+        RANDOM | 4 | protocol/happy-path.yaml | adversary={}
         """)
     void everyRunOfTheFuzzerIsAnAllowedPlanWithTheSameTrace(AttackerKind kind, int runs, String file, String means) {
         ScenarioTarget target =
