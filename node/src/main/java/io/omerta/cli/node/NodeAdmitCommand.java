@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds peers to the member list , or removes them. */
+/** Adds peers to the member list, or removes them. */
 @Command(
         name = "admit",
         description = "Put peers on the member list, and create their grants. Only the steward signs that list. ",

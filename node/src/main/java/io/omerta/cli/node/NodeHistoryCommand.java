@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints the statement of an account, or exports the whole history of a node . */
+/** Prints the statement of an account, or exports the whole history of a node. */
 @Command(
         name = "history",
         description = "Show the statement of an account, or export the history. The node need not run.",

@@ -52,7 +52,7 @@ final class NodeMigrateCommand implements Callable<Integer> {
     @Mixin
     private NodeFolderOptions node;
 
-    @Option(names = "--json", description = "Print JSON for programs to read.  It takes the base only with --yes.")
+    @Option(names = "--json", description = "Print JSON for programs to read. It takes the base only with --yes.")
     private boolean json;
 
     NodeMigrateCommand(Terminal terminal) {

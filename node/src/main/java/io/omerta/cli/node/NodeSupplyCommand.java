@@ -25,7 +25,7 @@ final class NodeSupplyCommand implements Callable<Integer> {
     @Option(
             names = "--grant",
             paramLabel = "AMOUNT",
-            description = "Give each listed member this much once; what it has had counts. ")
+            description = "Give each listed member this much once; what it has had counts.")
     private @Nullable String grant;
 
     @Option(

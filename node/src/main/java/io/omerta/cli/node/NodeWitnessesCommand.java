@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows or changes the witnesses of a network . */
+/** Shows or changes the witnesses of a network. */
 @Command(
         name = "witnesses",
         description = "Show the witnesses, whose testimony makes payments firm. On the steward, change them.",

@@ -72,7 +72,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     @Option(
             names = "--protocol",
             paramLabel = "FILE",
-            description = "Run the full-node attacks against this changed .omt file ; may be repeated.")
+            description = "Run the full-node attacks against this changed .omt file; may be repeated.")
     private List<Path> protocols = new ArrayList<>();
 
     @Option(

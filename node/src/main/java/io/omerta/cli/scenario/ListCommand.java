@@ -83,7 +83,7 @@ public final class ListCommand implements Callable<Integer> {
         });
     }
 
-    /** Each line starts with its path , for those who filter the list. */
+    /** Each line starts with its path, for those who filter the list. */
     private void print(List<Entry> entries) {
         int width =
                 entries.stream().mapToInt(entry -> entry.file().length()).max().orElse(0);

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,7 +115,7 @@ class SeldomObservedTest {
     void soDoTheTableAndTheChartOfASweep() throws IOException {
         List<String> lines =
                 printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [2, 8]}], metrics: [gossip.t90]}\n");
-        assertTrue(line(lines, "2 ").endsWith(SELDOM), lines.toString());
+        assertTrue(line(lines, "0 ").matches("0 +2 .*" + Pattern.quote(SELDOM)), lines.toString());
         String remark = "○ From only some replications or cases: at 2 " + SELDOM + ".";
         assertTrue(page().contains("\"remark\":\"" + remark), "for the script");
         assertTrue(picture("gossip.t90-lines").contains(remark));

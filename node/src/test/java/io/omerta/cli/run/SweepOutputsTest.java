@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a sweep of version 3 writes and prints, and that one of version 2 keeps its files. */
+/** What a sweep writes and prints. */
 class SweepOutputsTest {
     private static final String SWEEP = SmallEconomy.TEXT
             + """

@@ -259,14 +259,6 @@ class TradersIT {
     }
 
     @Test
-    void anEarlierVersionIsToldWhichHasTheseTraders() throws IOException {
-        Path scenario = economy(40, "type: llm, model: x, goal: save", "");
-        Files.writeString(scenario, Files.readString(scenario).replace("version: 3", "version: 2"));
-
-        assertHas(omerta(3, "run " + scenario), "schema_version: 3");
-    }
-
-    @Test
     void aProgramThatHangsOrFailsIsStartedAgainWithItsNotes() throws IOException {
         String output = omerta(
                 2,

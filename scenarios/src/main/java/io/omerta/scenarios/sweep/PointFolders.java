@@ -29,7 +29,7 @@ public final class PointFolders {
                 .filter(each ->
                         each.id().equals(SweepReport.TABLE) && each.columns().contains(LINK))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException("--point needs a sweep over axes , and " + folder
+                .orElseThrow(() -> new InvalidInputException("--point needs a sweep over axes, and " + folder
                         + " is none; give the folder of the run itself, without --point"));
         List<List<String>> rows = table.rows();
         String link = rows.stream()

@@ -1,10 +1,8 @@
 package io.omerta.scenarios.economy;
 
-import static io.omerta.scenarios.economy.Economies.load;
 import static io.omerta.scenarios.economy.Economies.once;
 import static io.omerta.scenarios.economy.Economies.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.study.ReplicationFindings;
@@ -38,7 +36,7 @@ class FailingProvidersTest {
     }
 
     @Test
-    void eachRuleKeepsJobsServedThatTheOrderOfVersionTwoLoses() {
+    void eachRuleKeepsJobsServedThatAreLostWithoutBoth() {
         double both = served();
         double neither = served("G0.decides.risk_budget=false", "G0.decides.complaints=false");
         double budget = served("G0.decides.complaints=false");
@@ -46,15 +44,6 @@ class FailingProvidersTest {
 
         String all = both + " " + budget + " " + complaints + " " + neither;
         assertTrue(both >= 90 && complaints >= 90 && budget >= 75 && budget < both - 3 && neither < 75, all);
-    }
-
-    @Test
-    void theControlsAreRefusedInVersionTwo() {
-        RuntimeException refused = assertThrows(
-                RuntimeException.class,
-                () -> load(ATTACK.replace("version: 3", "version: 2"), "G0.decides.complaints=false"));
-
-        assertTrue(refused.getMessage().contains("schema_version"), refused.getMessage());
     }
 
     @Test

@@ -181,7 +181,7 @@ class NodeMarketTest {
                 "G0.sells.price=5 cr",
                 "G0.decides.order=nearest",
                 "economy.prepaid=true",
-                "economy.details=[ attackers-everywhere]",
+                "economy.details=[attackers-everywhere]",
                 "economy.neighbours=8",
                 "economy.session=3 h",
                 "economy.admission={after: 2 d, most: 15}");

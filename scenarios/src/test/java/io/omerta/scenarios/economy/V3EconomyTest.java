@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The economy of nodes : its defaults, grants, steward and witnesses. */
+/** The economy of nodes: its defaults, grants, steward and witnesses. */
 class V3EconomyTest {
     private static final String CLUB =
             """

@@ -76,7 +76,7 @@ public final class MutantBenchmark {
         if (testClasses.stream().noneMatch(name -> name.matches(options.tests()))) {
             throw new InvalidInputException(
                     "tests=" + options.tests()
-                            + " matches no test of protocol/ledger ; it must match a whole class name with its package, as .*HistoryTest does");
+                            + " matches no test of protocol/ledger; it must match a whole class name with its package, as .*HistoryTest does");
         }
     }
 

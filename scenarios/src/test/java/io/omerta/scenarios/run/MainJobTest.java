@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The first command of the README, and its counterpart on protocol v2. */
+/** The first command of the README. */
 class MainJobTest {
     @Test
     void afterADoubleSpendAcrossAPartitionAllLedgersAgree() throws IOException {
@@ -32,11 +32,6 @@ class MainJobTest {
         assertEquals(
                 List.of("node_14 lost 6 cr of VM time to node_0."),
                 run.result().highlights().losses());
-    }
-
-    @Test
-    void honestMembersOfVersion2ArePaidAfterTheLedgersHaveDiffered() {
-        assertEquals(List.of(), HonestHistoriesIT.failures(withLedgersThatDiffered("omerta.yaml")));
     }
 
     /** For each payment of the double spend, the values that its curve takes, in order. */

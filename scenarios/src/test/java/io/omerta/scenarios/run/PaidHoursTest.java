@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PaidHoursTest {
 
     @Test
-    void hoursOfVersion2AreThoseThatWerePaidAtTheRateOfTheirLocks() {
+    void hoursAreThoseThatWerePaidAtTheRateOfTheirLocks() {
         List<String> sixOfTenMinutes = List.of("replications=1", "workload.sessions=6", "workload.hourly_rate=4 cr");
         Map<String, Double> seen =
                 Runs.metrics(Runs.run(ScenarioLoader.load(Path.of("protocol", "happy-path.yaml"), sixOfTenMinutes)));

@@ -49,7 +49,7 @@ class V3ClubsIT {
     }
 
     /**
-     *  The first server's disk takes a release with
+     * The first server's disk takes a release with
      * it, for a receipt of 0.1 cr that the provider never got. The provider's closing pays all that it earned.
      */
     @ParameterizedTest

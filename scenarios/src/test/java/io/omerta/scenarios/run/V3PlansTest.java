@@ -63,7 +63,7 @@ class V3PlansTest {
         assertEquals(credits * CREDIT, (double) loss(result).micros(), 0.11 * CREDIT, result::toString);
     }
 
-    // ---- What v2 could not repair
+    // ---- Forks and lost statements
 
     @Test
     void afterADoubleSpendInAPartitionOnePayeeIsPaidAndTheOtherHasLostItsAllowance() {
@@ -265,7 +265,7 @@ class V3PlansTest {
     }
 
     @Test
-    void aRentalIsRenewedAndPausedAsOnVersion2() {
+    void aRentalIsRenewedAndPaused() {
         PlanResult result = run(
                 "nodes: 2",
                 "",

@@ -58,7 +58,7 @@ public final class ChallengeLoader {
                                     + words(planted) + "}}\n");
         }
 
-        /** A self-contained scenario that only runs a plan on full nodes.  */
+        /** A self-contained scenario that only runs a plan on full nodes. */
         public String planYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",

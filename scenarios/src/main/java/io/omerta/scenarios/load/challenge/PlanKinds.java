@@ -60,7 +60,7 @@ public final class PlanKinds implements WorkloadKinds {
 
     private static final UnionSchema.Kind<PlanSpec> KIND = UnionSchema.Kind.of(
             "plan",
-            "An attack plan against full nodes . The network needs the challenge's honest nodes and one more for the attacker.",
+            "An attack plan against full nodes. The network needs the challenge's honest nodes and one more for the attacker.",
             List.of(CHALLENGE, MOVES, WITHOUT, CHANGES),
             PlanKinds::bind);
 

@@ -143,7 +143,7 @@ public final class ExpectationSchema {
             Key.optional(METRIC.name(), METRIC_NAME, "required without a property", "The metric to check.");
     private static final Key<String> PROPERTY = Key.optional(
             "property",
-            TextSchema.key("the id of a property", "one-result"),
+            TextSchema.key("the id of a property", "books-converge"),
             "a statement about a metric",
             "A checked property that must not be violated.");
 

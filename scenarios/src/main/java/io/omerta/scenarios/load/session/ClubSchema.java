@@ -101,7 +101,7 @@ final class ClubSchema {
                             fields.get(LedgerSchema.MEMBER_TRUST),
                             fields.get(LedgerSchema.WITHOUT))),
             "the defaults of its keys",
-            "Settings for the ledger .");
+            "Settings for the ledger.");
 
     static final UnionSchema.Kind<ClubSpec> KIND = new UnionSchema.Kind<>(
             "club",

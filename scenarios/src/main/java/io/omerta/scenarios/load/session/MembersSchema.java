@@ -84,7 +84,7 @@ final class MembersSchema {
             "listed",
             SelectorSchema.NODES,
             "all but strangers and faulty nodes",
-            "Nodes on the member list, which every node holds from the start.  Steward and witnesses always are.");
+            "Nodes on the member list, which every node holds from the start. The steward and the witnesses are always listed.");
 
     private MembersSchema() {}
 

@@ -104,7 +104,7 @@ public final class ProtocolChanges {
                 true);
     }
 
-    /** The meaning of changes that are known to compile.  */
+    /** The meaning of changes that are known to compile. */
     public static Changed checked(ChangedTransactions changes) {
         return new Changed(
                 changes,

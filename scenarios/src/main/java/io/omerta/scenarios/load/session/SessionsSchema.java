@@ -53,7 +53,7 @@ public final class SessionsSchema {
             "communities",
             new ListSchema<>("groups of nodes", SelectorSchema.NODES, 0, 100),
             "[]",
-            "Groups of nodes that know no member of another group. A" + " node in no group may know any node.");
+            "Groups of nodes that know no member of another group. A node in no group may know any node.");
     private static final Key<Long> SHUFFLED = Key.withDefault(
             "shuffled_up_to",
             new IntegerSchema(0, NodePopulation.MOST_NODES),
@@ -239,7 +239,7 @@ public final class SessionsSchema {
             "delivery",
             ChoiceSchema.of(SessionsSpec.Delivery.class),
             "repeated",
-            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated). ");
+            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated).");
     static final Key<Double> PER_DAY = Key.withDefault(
             "per_day",
             new NumberSchema(new Range(0, true, 100, true)),

@@ -56,7 +56,7 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
         return model.parameters().stream().map(VariableModel::name).toList();
     }
 
-    /** Whether it begins a checkup , which only an agent that is granted it by name may do. */
+    /** Whether it begins a checkup, which only an agent that is granted it by name may do. */
     boolean isOnRequest() {
         return transaction.equals(ShippedTransactions.ENTRIES.id())
                 || transaction.equals(ShippedTransactions.COMPARISON.id());

@@ -149,7 +149,7 @@ final class ClubPlan {
             return on;
         }
         for (int day = 0; habit.start(day) < lastMinute(); day++) {
-            // The days that only v3 has take no draws, so that a seed gives the same club in both versions.
+            // The days after the end take no draws, so that their number changes nothing else in the club.
             boolean varies = habit.start(day) < endMinute();
             int from = habit.start(day) + (varies ? between(-JITTER, JITTER) : 0);
             int until = habit.start(day) + habit.length() + (varies ? between(-JITTER, JITTER) : 0);

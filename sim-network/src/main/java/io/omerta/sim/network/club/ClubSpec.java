@@ -15,7 +15,7 @@ import java.util.List;
  * @param days of trade and mishaps; a long holiday extends them
  * @param overlapMinutes on a working day, between two members that count as linked
  * @param rentalsPerDay that a member wants, on average
- * @param ownersIntervene  whether owners replace
+ * @param ownersIntervene whether owners replace
  *     witnesses and stewards that are gone
  * @param formerKeys whom a replaced network key lets in
  * @param without rules of trust limits that are off, for controls

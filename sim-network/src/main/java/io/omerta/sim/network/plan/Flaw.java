@@ -109,7 +109,7 @@ public enum Flaw {
         return Optional.ofNullable(rule);
     }
 
-    /** Its change to a state machine, if any.  */
+    /** Its change to a state machine, if any. */
     public Optional<Patch> patch() {
         return Optional.ofNullable(patch);
     }

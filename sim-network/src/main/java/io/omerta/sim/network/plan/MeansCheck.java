@@ -166,7 +166,7 @@ public final class MeansCheck {
         return own.contains(name) || honest.contains(name);
     }
 
-    /** Why a move's fields, each allowed by itself, make no statement or event ; empty if they do. */
+    /** Why a move's fields, each allowed by itself, make no statement or event; empty if they do. */
     private String mismatch(Move move) {
         boolean namesOutcome =
                 (move.kind() == MoveKind.TESTIFY || move.kind() == MoveKind.SEAL) && move.find("total") != null;

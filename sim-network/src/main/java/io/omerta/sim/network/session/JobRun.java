@@ -389,7 +389,7 @@ final class JobRun {
         return hasEnded() && rentals.open().isEmpty();
     }
 
-    /** How many tasks the run had no time for.  */
+    /** How many tasks the run had no time for. */
     int undone() {
         return hasEnded() ? 0 : metrics.undone();
     }

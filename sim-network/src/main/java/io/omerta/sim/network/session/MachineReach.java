@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a consumer  reaches its machine. Its tunnel leads through the provider's node, and is not simulated message
+ * Whether a consumer reaches its machine. Its tunnel leads through the provider's node, and is not simulated message
  * by message: it is there or not.
  */
 final class MachineReach implements SessionListener {

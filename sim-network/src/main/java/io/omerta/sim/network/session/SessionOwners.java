@@ -131,7 +131,7 @@ final class SessionOwners {
         return session;
     }
 
-    /** A command waits until its node resumes.  */
+    /** A command waits until its node resumes. */
     private long suspendedMillis(int consumer) {
         long nowNanos = TimeUnit.MILLISECONDS.toNanos(nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS);
         return TimeUnit.NANOSECONDS.toMillis(

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Who is steward, witness and listed member in one replication .
+ * Who is steward, witness and listed member in one replication.
  *
  * @param witnesses the steward first
  */

@@ -13,7 +13,7 @@ import io.omerta.sim.network.session.check.OfferedPrices;
 import io.omerta.sim.network.session.history.HistoryAudit;
 
 /**
- * Notes the price of each sale, and tells the audit  what an honest provider has earned when its rental ends. Until then
+ * Notes the price of each sale, and tells the audit what an honest provider has earned when its rental ends. Until then
  * the receipts are private.
  */
 record V3Sales(

@@ -77,7 +77,7 @@ final class Members {
         return all;
     }
 
-    /** The address after the honest nodes is the gateway's.  The next is that of the attacker's first listed identity. */
+    /** The address after the honest nodes is the gateway's. The next is that of the attacker's first listed identity. */
     PeerId peer(int node) {
         if (node > honest.size() && node <= challenge.listed().size()) {
             return peer(challenge.listed().get(node - 1));

@@ -103,7 +103,7 @@ public record SessionStep(
         return key.transaction().equals(transaction);
     }
 
-    /** Whether it is of transaction 02 . */
+    /** Whether it is of transaction 02. */
     public boolean isOfClosing() {
         return isOf(ShippedTransactions.CLOSING_V3.id());
     }
