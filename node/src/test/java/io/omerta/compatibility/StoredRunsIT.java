@@ -7,12 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
+import io.omerta.reports.RunReport;
 import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.schema.RemovedNames;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,10 +70,32 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"f1a86541, rumour", "656e286f, rumour", "d89fd0c5a, rumour", "9a313360e, rumour", "9a313360e, rental"})
+    @CsvSource({"f1a86541, rumour", "656e286f, rumour", "d89fd0c5a, rumour", "9a313360e, rumour"})
     void aRunOfAnUnchangedModelReplays(String release, String name) throws Exception {
         Path stored = copyOf(release);
         assertTrue(omerta(0, "replay", stored + "/" + name).contains("identical: "));
+    }
+
+    @Test
+    void sessionsOfThePresentProtocolKeepTheirMetricsAndAReplaySaysWhyTheTraceDiffers() throws Exception {
+        Path run = copyOf("9a313360e").resolve("rental");
+
+        assertTrue(omerta(4, "replay", run.toString()).contains("the timers of a node have other numbers"));
+
+        omerta(0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
+        Map<String, List<Double>> stored = metrics(run);
+        stored.keySet().removeIf(name -> RemovedNames.named(RemovedNames.Kind.METRIC, name)
+                .isPresent());
+        Map<String, List<Double>> today = metrics(folder.resolve("out/latest"));
+        today.keySet().retainAll(stored.keySet());
+        assertTrue(stored.containsKey("money.paid"));
+        assertEquals(stored, today);
+    }
+
+    private static Map<String, List<Double>> metrics(Path run) throws IOException {
+        Map<String, List<Double>> values = new TreeMap<>();
+        RunReport.read(run).metrics().forEach(metric -> values.put(metric.name(), metric.perReplication()));
+        return values;
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.network.Contention;
+import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
@@ -52,7 +53,13 @@ public final class ModelChanges {
                     12,
                     scenario -> scenario.mesh().workload() instanceof PlanSpec
                             || scenario.mesh().workload() instanceof SessionsSpec,
-                    "a provider now tells a consumer that repeats its total whether its VM runs; run the scenario again"));
+                    "a provider now tells a consumer that repeats its total whether its VM runs; run the scenario again"),
+            Change.ofMesh(
+                    13,
+                    scenario -> scenario.mesh().workload() instanceof PlanSpec
+                            || scenario.mesh().workload() instanceof SessionsSpec
+                            || scenario.mesh().workload() instanceof ClubSpec,
+                    "the timers of a node have other numbers, which changes traces and no metric"));
 
     private ModelChanges() {}
 

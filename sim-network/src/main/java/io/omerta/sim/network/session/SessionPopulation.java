@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who takes part: identities, roles, and what each had and knew when the run begins. Identities and chains are made when they are first
  * asked for.
- *
- *
  */
 final class SessionPopulation implements PeerDirectory {
     /** What clocks show when the run begins. */

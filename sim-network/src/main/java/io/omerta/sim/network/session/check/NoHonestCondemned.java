@@ -16,7 +16,8 @@ public final class NoHonestCondemned implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no honest peer signs two blocks at one height";
+        // Users' CI knows this test by its whole text in junit.xml.
+        return "no honest peer signs two blocks at one height, or votes for two decisions or settlements of one session";
     }
 
     @Override
