@@ -180,6 +180,48 @@ class RemovedNamesTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "workload.payments, use \"sessions\"",
+        "workload.sessions.knowledge, as live ones do",
+        "workload.metered.companions, needs no jury",
+        "workload.sessions.metered.companions, needs no jury",
+        "economy.nodes.stamp, no deposits"
+    })
+    void explainNamesTheSuccessor(String key, String successor) {
+        String message = omerta(3, "explain", key);
+
+        assertTrue(message.contains("it was removed: ") && message.contains(successor), message);
+    }
+
+    /** The last is what release 0.5 has written out for protocol v3. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            02.Consumer.SETTLED                                         | 3 | nodes run "02@3"
+            00@2.Consumer.LOCKED, 02@2.Consumer.PAID                    | 3 | nodes run "02@3"
+            00@2.Consumer.LOCKED                                        | 0 | valid
+            02.Consumer.SETTLED, 02@2.Consumer.PAID, 02@3.Consumer.PAID | 0 | valid
+            """)
+    void anAgentCannotWaitForAStateOfARemovedTransaction(String states, int status, String said) {
+        String agents = "agents={members: [{name: a, nodes: [node_1], decides: {type: rational, successes: [" + states
+                + "], options: [{do: lock, with: {amount: 1 cr}, gain: 2 cr}]}}]}";
+
+        String message = omerta(status, "validate", "../scenarios/protocol/happy-path.yaml", "--set", agents);
+
+        assertTrue(message.contains(said), message);
+    }
+
+    @Test
+    void aUsersFolderMayHaveTheNameOfARemovedOne() throws IOException {
+        Path own = Files.createDirectories(folder.resolve("scenarios/attacks"));
+        Files.writeString(own.resolve("flooding.yaml"), "");
+
+        assertTrue(omerta(3, "validate", own + "/floding.yaml").contains("did you mean"));
+    }
+
     @Test
     void theDefaultsAreThoseOfThePresentProtocol() throws IOException {
         Path file = Files.writeString(

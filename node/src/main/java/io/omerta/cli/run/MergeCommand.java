@@ -23,8 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,8 +34,6 @@ import picocli.CommandLine.Parameters;
         description = "Merge the shards of a study. The results are bit-identical to those of one computer.",
         sortOptions = false)
 public final class MergeCommand implements Callable<Integer> {
-    private static final Pattern CHOSEN_VERSION = Pattern.compile("(?:workload\\.|schema_)version=([1-3])\\b");
-
     private final Terminal terminal;
     private final Supplier<CommandLine> programs;
     private final ToIntBiFunction<CommandLine, String[]> execution;
@@ -68,20 +64,14 @@ public final class MergeCommand implements Callable<Integer> {
         return earlier.isPresent() ? reportStored(parts, earlier.get()) : report(parts, parts.header());
     }
 
-    /** Of shards that another program ran. Options of their command may have chosen the present protocol. */
+    /** Of shards that another program ran. */
     private static Optional<EarlierProtocol> earlierProtocol(FoundParts parts) {
         StudyHeader header = parts.header();
         if (header.program().equals(ProgramIdentity.of(BuildInfo.ofProcess()))) {
             return Optional.empty();
         }
-        Matcher chosen = CHOSEN_VERSION.matcher(String.join(" ", header.command()));
-        if (chosen.find()) {
-            return Optional.of(Integer.parseInt(chosen.group(1)))
-                    .filter(version -> version < 3)
-                    .map(EarlierProtocol::new);
-        }
         return parts.scenarioFiles().stream()
-                .map(EarlierProtocol::of)
+                .map(file -> EarlierProtocol.of(file, header.command()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record EarlierProtocol(int version) {
     private static final String VERSION = "workload.version";
+
+    private static final Pattern CHOSEN = Pattern.compile("(?:workload\\.|schema_)version=([1-3])\\b");
 
     private static final Map<String, String> RELEASES =
             Map.of("68c0ae70", "0.1", "f1a86541", "0.2", "656e286f", "0.3", "d89fd0c5a", "0.4", "9a313360e", "0.5");
@@ -36,6 +40,20 @@ public record EarlierProtocol(int version) {
             }
         }
         return earlier;
+    }
+
+    /** The same for a scenario that a command ran, whose options may have chosen the protocol. */
+    public static Optional<EarlierProtocol> of(Path scenario, List<String> command) {
+        Matcher chosen = CHOSEN.matcher(String.join(" ", command));
+        if (!chosen.find()) {
+            return of(scenario);
+        }
+        YamlNode.Mapping keys = FileTitle.keys(scenario);
+        boolean hasProtocol = keys != null
+                && (isOfNodes(keys)
+                        || List.of("plan", "payments").contains(text(at(keys, "workload.type")))
+                        || text(at(keys, "economy.type")).equals("nodes"));
+        return hasProtocol ? named(chosen.group(1)) : Optional.empty();
     }
 
     /** Such as "release 0.4 (commit d89fd0c5a) ran protocol v2". */

@@ -156,7 +156,7 @@ class HuntTest {
     @Test
     void aMissingRuleIsFoundAndExplainedInFewSteps(@TempDir Path folder) throws IOException {
         Failing found = Objects.requireNonNull(hunt(scenario(UNPAID), RUNS).failing());
-        Failing least = Minimiser.minimise(found, trials(120), smaller -> {});
+        Failing least = Minimiser.minimise(found, trials(40), smaller -> {});
 
         assertEquals("fair-pay", least.violation().id());
         assertTrue(FoundScenario.steps(least.draft()) <= 10, () -> least.draft().text());

@@ -4,6 +4,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.NearestMatch;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -56,7 +58,9 @@ public final class Explanation {
                 allowed.addAll(kinds.keySet());
                 throw new InvalidInputException("there is no key \"" + segment + "\" in "
                         + (done.isEmpty() ? file : done) + "; "
-                        + (allowed.isEmpty() ? "it has no keys" : NearestMatch.hint(segment, allowed)));
+                        + removed(done, segment)
+                                .map(RemovedNames.Row::hint)
+                                .orElse(allowed.isEmpty() ? "it has no keys" : NearestMatch.hint(segment, allowed)));
             }
             done = done.isEmpty() ? segment : done + "." + segment;
         }
@@ -69,6 +73,16 @@ public final class Explanation {
             text.append(text.length() == 0 ? "" : "\n").append(describe(match, extensions));
         }
         return text.toString();
+    }
+
+    /** A removed kind or key below a path. The path may name a kind, as "workload.sessions" does. */
+    private static Optional<RemovedNames.Row> removed(String path, String name) {
+        String[] steps = path.split("\\.", 3);
+        String kind = steps.length > 1 ? steps[1] : "";
+        String withoutKind = steps[0] + (steps.length > 2 ? "." + steps[2] : "");
+        return RemovedNames.value(path + ".type", name)
+                .or(() -> RemovedNames.key("", path + "." + name))
+                .or(() -> RemovedNames.key(kind, withoutKind + "." + name));
     }
 
     /** Gathers the keys that may follow, and the kinds that may be chosen, below a declaration. */

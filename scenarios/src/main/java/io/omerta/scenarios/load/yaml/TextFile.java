@@ -115,6 +115,7 @@ public record TextFile(String text, String sha256) {
                     "",
                     "no such file"
                             + RemovedNames.scenario(file.normalize().toString())
+                                    .filter(row -> !isInOwnFolder(file, row))
                                     .map(row -> "; " + row.hint())
                                     .orElseGet(() -> nearest(file, elsewhere)));
         } catch (AccessDeniedException e) {
@@ -186,6 +187,12 @@ public record TextFile(String text, String sha256) {
                 .or(() -> NearestMatch.of(name, names))
                 .map(match -> "; did you mean \"" + file.resolveSibling(match) + "\"?")
                 .orElse(elsewhere);
+    }
+
+    /** Whether the row is about a whole folder, and the user has one of that name. */
+    private static boolean isInOwnFolder(Path file, RemovedNames.Row removed) {
+        Path folder = file.toAbsolutePath().normalize().getParent();
+        return folder != null && folder.endsWith(removed.name()) && Files.isDirectory(folder);
     }
 
     private static String listing(Path directory) {

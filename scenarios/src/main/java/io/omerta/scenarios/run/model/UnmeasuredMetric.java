@@ -263,8 +263,12 @@ public final class UnmeasuredMetric {
     }
 
     /** The successor of a removed metric; else every metric that there is, the nearest first. */
-    private static String hint(String metric, Collection<String> measured) {
+    static String hint(String metric, Collection<String> measured) {
         return RemovedNames.named(RemovedNames.Kind.METRIC, metric)
+                // A user's model may have a prefix that an earlier protocol had.
+                .filter(row -> measured.stream()
+                        .flatMap(name -> RemovedNames.named(RemovedNames.Kind.METRIC, name).stream())
+                        .noneMatch(row::equals))
                 .map(RemovedNames.Row::hint)
                 .orElseGet(() ->
                         NearestMatch.of(metric, measured)

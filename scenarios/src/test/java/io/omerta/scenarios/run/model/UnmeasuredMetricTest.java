@@ -85,4 +85,11 @@ class UnmeasuredMetricTest {
                         new CancellationToken(),
                         variant -> ScenarioReplication.UNWATCHED));
     }
+
+    @Test
+    void aModelMayHaveThePrefixOfARemovedMetric() {
+        assertTrue(
+                UnmeasuredMetric.hint("payments.snet", Set.of("payments.sent")).startsWith("did you mean"));
+        assertTrue(UnmeasuredMetric.hint("payments.sent", Set.of("money.paid")).startsWith("it was removed"));
+    }
 }

@@ -28,12 +28,14 @@ import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.Range;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.RecordFile;
+import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.UnionSchema.Kind;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -185,7 +187,27 @@ public final class MindSchema implements MindKinds {
     }
 
     private static SchemaNode<List<String>> states() {
-        return new ListSchema<>("states", new TextSchema("a state", STATE_PATTERN, "02@3.Consumer.PAID", null), 0, 100);
+        return new ListSchema<>("states", new TextSchema("a state", STATE_PATTERN, "02@3.Consumer.PAID", null), 0, 100)
+                .refine(MindSchema::ofPresentTransactions);
+    }
+
+    /** A state of a removed transaction is never reached. Stored runs have such states beside those of its successor. */
+    private static @Nullable List<String> ofPresentTransactions(List<String> states, YamlNode node, Reading reading) {
+        if (states.stream().anyMatch(state -> state.contains("@3."))) {
+            return states;
+        }
+        for (String state : states) {
+            Optional<RemovedNames.Row> removed =
+                    RemovedNames.value("changes.transaction", state.substring(0, state.indexOf('.')));
+            if (removed.isPresent()) {
+                reading.problem(
+                        node.span(),
+                        "no node runs the transaction of \"" + state + "\" in " + reading.label(),
+                        removed.get().hint());
+                return null;
+            }
+        }
+        return states;
     }
 
     /** An amount is written with its unit, as everywhere; what it becomes is a number of micro-credits. */

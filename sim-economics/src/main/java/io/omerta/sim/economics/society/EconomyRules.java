@@ -90,24 +90,6 @@ public record EconomyRules(
             Views.SHARED,
             Shortfall.KEPT);
 
-    /** The same with another rule of age. */
-    public EconomyRules withAge(AgeRule other) {
-        return new EconomyRules(
-                other,
-                clusters,
-                coins,
-                levers,
-                transferBurn,
-                amountBurn,
-                hoarding,
-                donations,
-                governance,
-                testimony,
-                liability,
-                views,
-                shortfall);
-    }
-
     public static final EconomyRules CONNECTED = new EconomyRules(
             AgeRule.DERATES,
             Clusters.OUTSIDE_TRADE,

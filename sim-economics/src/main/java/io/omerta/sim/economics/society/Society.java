@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The identities of one replication with their trust and coins. Each draws from a stream of its own. */
 public final class Society {
@@ -398,19 +397,9 @@ public final class Society {
         return made;
     }
 
-    /** Coins that all who sell were paid so far. */
-    public double earned() {
-        return IntStream.range(0, size()).mapToDouble(coins::earned).sum();
-    }
-
     /** Coins burnt so far. */
     public double burnt() {
         return coins.burnt();
-    }
-
-    /** Coins that there are. */
-    public double supply() {
-        return coins.minted() - coins.burnt();
     }
 
     /** Trades so far that did not happen for want of coins. */

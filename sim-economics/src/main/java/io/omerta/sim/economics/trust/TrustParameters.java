@@ -73,22 +73,4 @@ public record TrustParameters(
             throw new IllegalArgumentException(name + " must be between 0 and 1, not " + value);
         }
     }
-
-    public TrustParameters withBaseCredit(double trust) {
-        return new TrustParameters(
-                ageRate,
-                ageTau,
-                ageMaturity,
-                trust,
-                transactionTau,
-                passQuality,
-                failurePenalty,
-                assertionTau,
-                assertionResidual,
-                unsupportedFactor,
-                credibilityReference,
-                wrongAssertionPenalty,
-                solverPrecision,
-                solverIterations);
-    }
 }

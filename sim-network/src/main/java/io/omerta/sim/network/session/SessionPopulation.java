@@ -236,10 +236,6 @@ final class SessionPopulation implements PeerDirectory {
         return consumers.clone();
     }
 
-    int[] providers() {
-        return providers.clone();
-    }
-
     /** Who signs in the place of consumers that leave; none if they stay. */
     List<PeerId> meters() {
         return Arrays.stream(meters).mapToObj(this::peer).toList();

@@ -2,8 +2,6 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
-import java.util.List;
 import java.util.Objects;
 
 /** Reads fields of protocol messages by name. */
@@ -20,9 +18,5 @@ final class Structs {
 
     static long number(Struct struct, String name) {
         return ((Value.Int) field(struct, name)).value();
-    }
-
-    static <T extends Value> List<T> list(Struct struct, String name, Class<T> type) {
-        return ((ValueList) field(struct, name)).elements(type);
     }
 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of honest nodes as they are now. A session of which all machines have ended is forgotten. */
@@ -295,12 +294,5 @@ public final class SessionBook {
                     .forEach(open::add);
         }
         return open;
-    }
-
-    /** The machines that have not ended, and should have by some time after they began. */
-    List<Entry> overdue(ToLongFunction<Entry> boundNanos) {
-        return open().stream()
-                .filter(entry -> horizonNanos - entry.begunNanos - entry.absentNanos() > boundNanos.applyAsLong(entry))
-                .toList();
     }
 }
