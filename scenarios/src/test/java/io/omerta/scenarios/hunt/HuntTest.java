@@ -224,6 +224,23 @@ class HuntTest {
         assertEquals(List.of(), violated(weakenedSessions("all-rules", lying)));
     }
 
+    /** The ledger refuses the receipt of another provider's lock by itself, so both locks are for one provider. */
+    @Test
+    void aReceiptCarriedFromAnotherSessionNeedsItsRuleToBeMissing() {
+        String locks = "workload.locks=[{at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr},"
+                + " {at: 150 s, consumer: node_0, provider: node_1, amount: 10 cr}]";
+        String liar =
+                "agents.members=[{name: liar, nodes: [node_0], decides: {type: honest, sessions: 0}, turns: {count: 0},"
+                        + " departures: [{type: alter, messages: [RECEIPT, CLOSE], field: receipt, twist: carried}]}]";
+        String anyLock =
+                "workload.changes=[{transaction: 01@2, replace: RETURN receipt.lock == lock_hash and, with: RETURN}]";
+        Scenario whole = weakenedSessions("all-rules", "replications=1", locks, liar);
+        Scenario weakened = weakenedSessions("all-rules", "replications=1", locks, liar, anyLock);
+
+        assertEquals(List.of(), violated(whole));
+        assertEquals(List.of("bounded-losses"), violated(weakened));
+    }
+
     private static List<String> violated(Scenario scenario) {
         return Objects.requireNonNull(Trial.of(scenario, Long.MAX_VALUE, () -> false)).violated().stream()
                 .map(Trial.Violation::id)

@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.Decline;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.WarningId;
@@ -57,6 +58,13 @@ class SessionReasonsTest {
             })
     void theSessionsTableHasTheCauseOfAFailure(String change, String reason) {
         assertEquals(List.of(reason), reasons(run(change)));
+    }
+
+    @Test
+    void aRefusalHasTheProvidersReason() {
+        RunOutcome run = run("workload.changes=[{transaction: 00@2, replace: '+ lock_grace()', with: ''}]");
+
+        assertEquals(List.of(Decline.SHORT_GRACE.text()), reasons(run));
     }
 
     @Test
