@@ -15,6 +15,7 @@ import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
@@ -169,6 +170,20 @@ class HuntTest {
         assertNotNull(again.of("fair-pay"));
         assertEquals(trace, again.trace());
         assertEquals(least.events(), again.events());
+    }
+
+    /** The rules allow the loss of an hour's price, so a larger loss takes a longer session than the scenario has. */
+    @Test
+    void sessionsOfOverAnHourAreTried() {
+        List<String> lengths = new ArrayList<>();
+
+        Hunt.run(
+                scenario("workload.session_duration=2 min"),
+                Set.of(),
+                trials(12),
+                (draft, trial, covered) -> lengths.add(draft.value("workload.session_duration")));
+
+        assertTrue(lengths.contains("80 min") || lengths.contains("140 min"), lengths::toString);
     }
 
     @Test
