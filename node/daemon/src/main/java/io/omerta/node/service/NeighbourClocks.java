@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Asks the neighbours for their time, and lets the node's clock take the computer's only by their word. */
 final class NeighbourClocks implements AutoCloseable {
-    /** A new neighbour is asked at the next look. In between, greetings show a clock that goes wrong. */
+    /** A new neighbour is asked at the next look. */
     private static final int LOOKS_BETWEEN_QUESTIONS = 600;
 
     private static final int LOOKS_WHILE_IN_DOUBT = 20;
@@ -57,7 +57,6 @@ final class NeighbourClocks implements AutoCloseable {
         this.clock = clock;
         this.weights = weights;
         this.log = log;
-        mesh.setClock(clock::toldNanos);
         this.asking = new Recurring("clocks", BETWEEN_LOOKS, BETWEEN_LOOKS, this::look);
     }
 

@@ -308,7 +308,8 @@ public final class RunningNode implements AutoCloseable {
                     identity,
                     start.folder().network(),
                     NodeSettings.ofMesh(config(), start.folder()),
-                    neighbours.before(office.before(listener)));
+                    neighbours.before(office.before(listener)),
+                    clock::toldNanos);
         } catch (IOException e) {
             throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, FileTrouble.isPassing(e));
         }

@@ -36,6 +36,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -93,6 +94,13 @@ public final class UdpMesh implements Link {
         return open(identity, network, settings, listener, Map.of());
     }
 
+    /** The same, with the clock by which things expire and others are told the time, in nanoseconds since 1970. */
+    public static UdpMesh open(
+            Identity identity, NetworkKey network, UdpSettings settings, LinkListener listener, LongSupplier wallNanos)
+            throws IOException {
+        return start(identity, network, settings, listener, mesh -> mesh.effects.wallNanos = wallNanos);
+    }
+
     /** The same, with request handlers by topic that are in place before the first datagram is read. */
     public static UdpMesh open(
             Identity identity,
@@ -100,6 +108,16 @@ public final class UdpMesh implements Link {
             UdpSettings settings,
             LinkListener listener,
             Map<String, RequestHandler> topics)
+            throws IOException {
+        return start(identity, network, settings, listener, mesh -> topics.forEach(mesh::onRequest));
+    }
+
+    private static UdpMesh start(
+            Identity identity,
+            NetworkKey network,
+            UdpSettings settings,
+            LinkListener listener,
+            Consumer<UdpMesh> beforeFirstDatagram)
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("mesh", true), NioIoHandler.newFactory());
@@ -110,7 +128,7 @@ public final class UdpMesh implements Link {
             Future<?> unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }
-        topics.forEach(mesh::onRequest);
+        beforeFirstDatagram.accept(mesh);
         mesh.run(() -> {
             mesh.sockets.start(mesh.core, mesh::settle);
             mesh.seeds.start(mesh.core, mesh::now);
@@ -217,11 +235,6 @@ public final class UdpMesh implements Link {
     /** See {@link MeshCore#formerKeyUsers}. */
     public CompletableFuture<List<PeerId>> formerKeyUsers() {
         return look(core::formerKeyUsers);
-    }
-
-    /** Sets the clock by which things expire and others are told the time, in nanoseconds since 1970. */
-    public void setClock(LongSupplier wallNanos) {
-        effects.wallNanos = wallNanos;
     }
 
     /** Asks a peer for its time; earlier versions tell none. */
