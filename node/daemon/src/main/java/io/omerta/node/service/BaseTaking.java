@@ -157,6 +157,10 @@ final class BaseTaking {
             warnings.add(
                     "no member is connected, so this node cannot tell whether one has a base or a newer member list; it is better to wait for one");
         }
+        if (base.document().takenSeconds() == 0) {
+            warnings.add(
+                    "this node was restored from its keys alone, so its base has only the founders' first amounts, and payments that no member still holds would be lost. Restore a backup instead, or let a member with its old folder run \"omerta node rekey\"");
+        }
         if (!base.unreadHolders().isEmpty()) {
             warnings.add(
                     "this node has not read the chains of these holders, so a reserve may stay in their balances and no grant is completed: "

@@ -84,6 +84,7 @@ final class BaseWatch {
         }
         if (obstacle(id).isEmpty()) {
             FolderImport.decide(node.folder(), id);
+            log.info("this node has the base " + TermsDifference.name(id) + ", and restarts with it");
             node.restart();
         }
     }

@@ -155,6 +155,23 @@ class MigrationIT {
         assertEquals(300 * CREDIT, assertTradeGoesOn(Map.of("cat", BALANCES.get("cat"))));
     }
 
+    @Test
+    void aStewardThatHasOnlyItsKeysIsWarnedOfItsEmptyLedger() throws Exception {
+        net.start("ann");
+        Path keys = Files.createDirectory(root.resolve("keys"));
+        Files.move(root.resolve("bob/identity.key"), keys.resolve("identity.key"));
+        Files.move(root.resolve("bob"), root.resolve("former"));
+        NodeBackup.restore(
+                keys, net.folder("bob"), List.of(), InviteLink.parse(net.invite("ann"), Instant.now()), null, null);
+        net.start("bob");
+        net.await("it has its list again", () -> net.ask("bob", "migrate").has("accounts"));
+
+        String warnings = net.ask("bob", "migrate").path("warnings").toString();
+
+        assertTrue(warnings.contains("restored from its keys alone"), warnings);
+        assertEquals(Optional.empty(), BaseWatch.named(net.node("bob")));
+    }
+
     /** Ann's first backup lacks the last three gifts, and the handover to Bob, who is gone. */
     @Test
     void aStaleBaseLosesNothingThatItsPayersHold() throws Exception {
