@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Adds peers to the member list, or removes them. */
 @Command(
         name = "admit",
-        description = "Put peers on the member list, and create their grants. Only the steward signs that list. ",
+        description = "Put peers on the member list, and create their grants. Only the steward signs that list.",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {

@@ -7,6 +7,7 @@ import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.service.GrantFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Option;
         description = "Create a new network and its first node, which is its steward.",
         sortOptions = false)
 final class NodeCreateCommand implements Callable<Integer> {
-    static final String GRANT_CREDITS = "320";
 
     private final Terminal terminal;
 
@@ -37,7 +37,7 @@ final class NodeCreateCommand implements Callable<Integer> {
     @Option(
             names = "--grant",
             paramLabel = "AMOUNT",
-            defaultValue = GRANT_CREDITS,
+            defaultValue = "" + LedgerTerms.GRANT_CREDITS,
             description =
                     "Credits that each admitted member gets once, the founder too (default: ${DEFAULT-VALUE}, for as many hours at the default price).")
     private String grant = "";

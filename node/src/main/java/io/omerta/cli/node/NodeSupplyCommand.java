@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** Shows or raises the members' grant, or audits the grants. */
 @Command(
         name = "supply",
-        description = "Show or raise the members' grant, or audit a steward. ",
+        description = "Show or raise the members' grant, or audit a steward.",
         footer = {"", "Examples:", "  omerta node supply --grant 400", "  omerta node supply --audit founder"},
         sortOptions = false)
 final class NodeSupplyCommand implements Callable<Integer> {

@@ -25,6 +25,7 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.TermsFile;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
@@ -158,7 +159,7 @@ final class SetupPage {
             if (joins) {
                 folder.joinNetwork(InviteLink.parse(call.text("invite"), Instant.now()), passphrase);
             } else {
-                folder.createNetwork(passphrase, Amount.micros(NodeCreateCommand.GRANT_CREDITS), GracePeriod.DEFAULT);
+                folder.createNetwork(passphrase, Amount.micros("" + LedgerTerms.GRANT_CREDITS), GracePeriod.DEFAULT);
             }
             hasMadeNode = true;
             Map<ConfigKey<?>, String> keys = new FirstSettings(name, price, call.flag("open_port")).keys();

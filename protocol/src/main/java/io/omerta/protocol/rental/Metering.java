@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a renewal needs to know of one side's metering state machine  (transaction 01). All times are in milliseconds.
+ * What a renewal needs to know of one side's metering state machine (transaction 01). All times are in milliseconds.
  *
  * @param machine of a consumer or a provider, after it has begun
  */

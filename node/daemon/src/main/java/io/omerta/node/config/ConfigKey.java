@@ -185,7 +185,7 @@ public record ConfigKey<T>(
             "machines.owner_first",
             "true or false",
             "true",
-            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause. ",
+            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause.",
             true,
             Quantity::truth);
     public static final ConfigKey<Long> MACHINES_NOTICE = new ConfigKey<>(
@@ -199,7 +199,7 @@ public record ConfigKey<T>(
             "machines.turns",
             "off or a duration",
             "10 min",
-            "How long a VM runs before it is asked to make room for a member that waits. ",
+            "How long a VM runs before it is asked to make room for a member that waits.",
             true,
             Offering::turn);
     public static final ConfigKey<Long> MACHINES_TURN_NOTICE = new ConfigKey<>(

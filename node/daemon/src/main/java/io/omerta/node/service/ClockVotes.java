@@ -62,7 +62,7 @@ final class ClockVotes {
         return 2 * weight(now, theirs -> theirs > now.computerNanos() + SKEW_NANOS) <= weight(now, theirs -> true);
     }
 
-    /** Who agrees with neither abstains.  */
+    /** Who agrees with neither abstains. */
     synchronized Verdict between(Reading now) {
         if (!isCurrent(now) || votes.isEmpty()) {
             return Verdict.OPEN;

@@ -18,8 +18,8 @@ final class Compaction implements AutoCloseable {
 
     private boolean lacksHeapToThin;
 
-    /** To be called between two inputs, when the journal holds all that the peer has written. */
-    Compaction(ShrinkingJournal.Draft draft, Peer peer) {
+    /** @param draft begun between two inputs, when the journal holds all that the peer has written */
+    Compaction(ShrinkingJournal.Draft draft) {
         this.draft = draft;
     }
 

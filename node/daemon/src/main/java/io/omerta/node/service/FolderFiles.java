@@ -47,7 +47,7 @@ record FolderFiles(Identity identity, LivePeer.Self self, Optional<PastMoney> pa
                 : Optional.empty();
         boolean hasBootstrap = parts.read("bootstrap", folder::introduced).isPresent();
         return identity.filter(any -> hasTerms && hasBootstrap)
-                .flatMap(own -> parts.read(
-                        "chain, anchors", () -> new FolderFiles(own, PeerSetup.self(folder, own, config), past)));
+                .flatMap(own ->
+                        parts.read("chain", () -> new FolderFiles(own, PeerSetup.self(folder, own, config), past)));
     }
 }

@@ -10,7 +10,6 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.peer.JournalThinning;
-import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
 final class JournalCare implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** A node that has just started  first catches up. */
+    /** A node that has just started first catches up. */
     private static final Duration SETTLING = Duration.ofMinutes(2);
 
     private static final Duration RETRY = Duration.ofHours(1);
@@ -161,15 +160,15 @@ final class JournalCare implements AutoCloseable {
 
     /** Returns a warning if the journal is longer than it needs to be. */
     private Optional<String> replace(LivePeer peer) {
-        try (Compaction compaction = peer.lookWhenSynced(this::begin).join()) {
+        try (Compaction compaction = peer.lookWhenSynced(paused -> begin()).join()) {
             compaction.finish(self.get().apart(), this::isClosed);
             return compaction.warning();
         }
     }
 
-    private Compaction begin(Peer peer) {
+    private Compaction begin() {
         long began = clock.elapsedNanos();
-        Compaction compaction = new Compaction(journal.draft(this::report), peer);
+        Compaction compaction = new Compaction(journal.draft(this::report));
         pauseNanos = clock.elapsedNanos() - began;
         return compaction;
     }

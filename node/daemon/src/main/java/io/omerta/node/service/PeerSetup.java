@@ -35,7 +35,7 @@ final class PeerSetup {
                 memberMicros(config));
     }
 
-    /** What a listed member is trusted for . */
+    /** What a listed member is trusted for. */
     static long memberMicros(NodeConfig config) {
         OfferTerms offered = RentingSettings.offered(config);
         return Price.ofSeconds(

@@ -1,6 +1,6 @@
 package io.omerta.node.swarm;
 
-/** How far a failure counts against its provider . The provider's record takes it in any case. */
+/** How far a failure counts against its provider. The provider's record takes it in any case. */
 public enum Blame {
     /** The cause is probably on this node's side, as when its witnesses are off. */
     NONE,

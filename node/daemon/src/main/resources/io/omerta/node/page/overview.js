@@ -100,11 +100,10 @@ function drawEarnings(now) {
   const {earnings} = now.owner;
   show('earned',
     element('h2', {}, 'Earned by lending'),
-    element('div.stack.tight', {}, now.wallet
-      ? [figure(earnings.lending_credits),
-        now.wallet.incoming_credits !== '0' && element('p', {}, `${credits(now.wallet.incoming_credits)} more are on their way.`),
-        element('p.quiet', {}, `${earnings.seconds_lent > 0 ? duration(earnings.seconds_lent) + ' lent' : 'Nothing lent yet'}. You can spend ${credits(spendable(now.wallet))} credits.`)]
-      : element('p.big', {}, duration(earnings.seconds_lent))),
+    element('div.stack.tight', {},
+      figure(earnings.lending_credits),
+      now.wallet.incoming_credits !== '0' && element('p', {}, `${credits(now.wallet.incoming_credits)} more are on their way.`),
+      element('p.quiet', {}, `${earnings.seconds_lent > 0 ? duration(earnings.seconds_lent) + ' lent' : 'Nothing lent yet'}. You can spend ${credits(spendable(now.wallet))} credits.`)),
     element('p', {}, element('a', {href: '#money'}, 'See rentals and payments')));
 }
 

@@ -15,7 +15,7 @@
  * @typedef {{spendable_credits?: string, free_credits: string, locked_credits: string, incoming_credits: string, payments: Payment[]}} Wallet
  * @typedef {{consumer_id: string, consumer_name: string}} Consumer
  * @typedef {Consumer & {session: string, cpus: number, memory_bytes: number, seconds: number, running: boolean, notice?: {seconds: number}}} Vm
- * @typedef {{status: Status, members: Member[], owner: Owner, wallet?: Wallet, hosted: {machines: Vm[], waiting: Consumer[]} | null}} Overview
+ * @typedef {{status: Status, members: Member[], owner: Owner, wallet: Wallet, hosted: {machines: Vm[], waiting: Consumer[]} | null}} Overview
  * @typedef {{revision: string, lends: boolean, vms: number, cores: number, memory_mib: number, hours: string, price: string,
  *   free_for: string[], cores_max: number, memory_mib_max: number, obstacle: string}} Lending
  * @typedef {{id: string, state: string, since: string, command: string, tasks: number, done: number, running: number,

@@ -78,8 +78,6 @@ final class ListDraft {
     boolean changesNothing() {
         return !changesAppointment()
                 && !(command instanceof MemberCommand.SetWitnesses)
-                && !(command instanceof MemberCommand.Amend amend
-                        && !amend.extension().equals(before.extension()))
                 && grantMicros == before.grantMicros()
                 && List.copyOf(members).equals(before.listed())
                 && List.copyOf(withoutGrant).equals(before.details.withoutGrant());

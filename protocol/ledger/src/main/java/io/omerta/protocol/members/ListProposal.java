@@ -30,13 +30,10 @@ public record ListProposal(
     /** The ledger has no part in lists, so an extension stays as it is. */
     public record Unchanged() implements Answer {}
 
-    /** The answer of a ledger whose lists name no witnesses. */
+    /** The answer where there is no ledger. */
     public Answer withoutLedgerPart() {
-        if (command instanceof MemberCommand.Amend amend) {
-            return new Amended(grantMicros, amend.extension());
-        }
         return command instanceof MemberCommand.SetWitnesses
-                ? new Refused("only the member lists of protocol v3 name witnesses")
+                ? new Refused("a list without a ledger names no witnesses")
                 : new Unchanged();
     }
 }

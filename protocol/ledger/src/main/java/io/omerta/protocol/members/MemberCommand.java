@@ -103,7 +103,7 @@ public sealed interface MemberCommand {
     }
 
     /**
-     * The steward names the witnesses of protocol v3, who must be listed. It is the first of them, whether named or not. Free places are
+     * The steward names the witnesses, who must be listed. It is the first of them, whether named or not. Free places are
      * never filled with one that this removes.
      *
      * @param spares the exceptions: they leave only because the others are too few
@@ -140,16 +140,6 @@ public sealed interface MemberCommand {
         }
     }
 
-    /** A steward of protocol v2 sets the ledger's part of the list, which names the base of a migration. */
-    record Amend(ByteString extension) implements MemberCommand {
-        private static final String NAME = "members-amend";
-
-        @Override
-        public Input.Command toInput() {
-            return new Input.Command(NAME, extension.toByteArray());
-        }
-    }
-
     /** The host passes on the {@link Membership#notice} of a peer that is no neighbour. */
     record Notice(ByteString list) implements MemberCommand {
         private static final String NAME = "members-notice";
@@ -180,7 +170,6 @@ public sealed interface MemberCommand {
                             ByteBuffer.wrap(argument).getLong(),
                             decode(Arrays.copyOfRange(argument, Long.BYTES, argument.length)))
                     : null;
-            case Amend.NAME -> new Amend(ByteString.of(argument));
             case Notice.NAME -> new Notice(ByteString.of(argument));
             default -> null;
         };

@@ -3,7 +3,6 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -24,24 +23,16 @@ public final class Anchors {
      */
     public static SortedMap<PeerId, Long> introductions(
             PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters) {
-        return introductions(self, grantsMicros, inviters, Optional.empty());
-    }
-
-    /** @param named by the invite in place of the founders */
-    public static SortedMap<PeerId, Long> introductions(
-            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters, Optional<List<PeerId>> named) {
         Stream<PeerId> founders = richestFirst(grantsMicros);
         Stream<PeerId> anchors = grantsMicros.containsKey(self)
                 ? founders.filter(founder -> !founder.equals(self))
-                : Stream.concat(inviters.stream(), named.map(List::stream).orElse(founders))
-                        .distinct()
-                        .limit(COUNT);
+                : Stream.concat(inviters.stream(), founders).distinct().limit(COUNT);
         SortedMap<PeerId, Long> trusted = new TreeMap<>();
         anchors.forEach(anchor -> trusted.put(anchor, INTRODUCED_MICROS));
         return trusted;
     }
 
-    public static Stream<PeerId> richestFirst(Map<PeerId, Long> grantsMicros) {
+    private static Stream<PeerId> richestFirst(Map<PeerId, Long> grantsMicros) {
         return new TreeMap<>(grantsMicros)
                 .entrySet().stream()
                         .sorted(Map.Entry.<PeerId, Long>comparingByValue().reversed())

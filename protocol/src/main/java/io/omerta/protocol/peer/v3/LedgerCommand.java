@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a peer orders of its ledger of protocol v3. Commands about the list are {@link MemberCommand}s. */
+/** What the owner of a peer orders of its ledger. Commands about the list are {@link MemberCommand}s. */
 public sealed interface LedgerCommand {
     /**
      * Pays without a session. The peer first reconciles with the payee, if that answers soon.

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The native functions of transactions 03 and  04, whose files state their contracts. */
+/** The native functions of transactions 03 and 04, whose files state their contracts. */
 record QueryNatives(Reader reader, LedgerNode node, InputTime clock) {
     /** A page is full at so many bytes. Testimony that does not fit with its first entry is left to the exchange. */
     private static final int PAGE_BYTES = 128 << 10;

@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What an owner can ask a ledger of protocol v3 between two inputs. The answers are data, without words or names. */
+/** What an owner can ask a ledger between two inputs. The answers are data, without words or names. */
 public final class Readings {
     /** A signer floods with more statements than this in a day. A busy network has 5,000 sessions a day in all. */
     public static final int FLOOD_STATEMENTS = 10_000;

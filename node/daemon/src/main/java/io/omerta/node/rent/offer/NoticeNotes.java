@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class NoticeNotes {
     public static final String QUESTION = "notice";
 
-    /** What the answer is about.  */
+    /** What the answer is about. */
     public static final String HEARD = "noticed";
 
     private static final long SECONDS_MAX = 366 * 86_400L;

@@ -54,7 +54,7 @@ public record Offer(
     /** More than any VM may take to boot. */
     public static final long BOOT_MILLIS = 600_000;
 
-    /** What all answers about a renewal are about, refusals too.  */
+    /** What all answers about a renewal are about, refusals too. */
     public static final String RENEWAL = "renewal";
 
     private static final long SESSION_HOURS_MAX = 24;
