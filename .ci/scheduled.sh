@@ -42,7 +42,7 @@ prepare_scheduled_tests() {
     local checkout=$PWD pinned_lists=node/daemon/src/main/resources/io/omerta/node/machine pinned
     install_packages qemu-system-arm debootstrap debian-archive-keyring systemd-container mmdebstrap e2fsprogs slurmctld slurmd slurm-client munge
     mkdir -p "$cache" || exit 3
-    properties=(-Domerta.machines=all -Domerta.studies=all -Domerta.heap=long
+    properties=(-Domerta.machines=all -Domerta.studies=all
         -Domerta.legal.plans=1000 -Domerta.lost-node=true "-Domerta.packages=$cache/debian" "-Domerta.kvm=$cache/kvm")
 
     if is_read inspect; then

@@ -17,7 +17,7 @@ attack:
     - {id: no-answer, metric: traffic.messages.session, over: every, at_most: 2}
   controls:
     - {variant: nonces-of-any-length, without: nonce-limit}
-network: {preset: omerta, nodes: 3, loss: off}
+network: {preset: omerta, nodes: 4, loss: off}
 workload:
   type: sessions
   session_duration: 1 min

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class LedgerHeap {
     private static final double FULL_NODE_BYTES = 20_000;
     private static final double LINK_BYTES = 400;
+    private static final double ACCOUNT_COPY_BYTES = 150;
     private static final double LOCK_COPY_BYTES = 500;
     private static final double HISTORY_BYTES = 1_500;
 
@@ -39,14 +40,14 @@ final class LedgerHeap {
         double history = locks(sessions, consumers, days);
         double links = neighbours(scenario.mesh().network().overlay(), nodes);
         return Optional.of(new Need(
-                nodes * (FULL_NODE_BYTES + LINK_BYTES * links + LOCK_COPY_BYTES * locks)
+                nodes * (FULL_NODE_BYTES + ACCOUNT_COPY_BYTES * nodes + LINK_BYTES * links + LOCK_COPY_BYTES * locks)
                         + history * (HISTORY_BYTES + HISTORY_MARK_BYTES * nodes),
                 String.format(
                         Locale.ROOT,
-                        "each of %,d full nodes holds %,.0f locks%s%s",
+                        "each of %,d full nodes holds %,.0f locks%s and the accounts of all%s",
                         nodes,
                         locks,
-                        links > 0 ? " and " + (long) links + " links" : "",
+                        links > 0 ? ", " + (long) links + " links" : "",
                         history > locks
                                 ? String.format(Locale.ROOT, ", and all keep the history of %,.0f rentals", history)
                                 : ""),

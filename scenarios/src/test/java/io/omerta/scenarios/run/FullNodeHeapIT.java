@@ -83,11 +83,12 @@ class FullNodeHeapIT {
     }
 
     @Test
-    void idleNodesTakeHeapAndMessagesInProportionToTheirNumber() throws Exception {
+    void anIdleNodeTakesLittleHeapForEachAccountAndNoMoreMessages() throws Exception {
         Cost few = run(idle(300));
         Cost many = run(idle(1_200));
 
-        assertTrue(many.heapBytes < 4.4 * few.heapBytes, few.heapBytes + " and " + many.heapBytes);
+        double accountBytes = (many.heapBytes / 1_200 - few.heapBytes / 300) / 900;
+        assertTrue(accountBytes < 200, accountBytes + " bytes for each account at each node");
         assertEstimated(idle(1_200), many);
         assertEquals(4, many.metrics.get("network.sent") / few.metrics.get("network.sent"), 0.3);
     }
@@ -150,8 +151,8 @@ class FullNodeHeapIT {
         for (String metric : List.of("sessions.served", "sessions.ended.done", "metering.ended")) {
             assertEquals(sessions, late.metrics.get(metric) - early.metrics.get(metric), 3, metric);
         }
-        // So short a run is still filling the statement cache and the bounded tables against replay.
+        // History is never pruned, and so short a run is still filling the bounded tables against replay.
         double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
-        assertTrue(bytesEach < 5_000, bytesEach + " bytes for each session");
+        assertTrue(bytesEach < 9_000, bytesEach + " bytes for each session");
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.node.earnings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.wallet.Trade;
 import io.omerta.protocol.wire.Hash;
 import java.util.HexFormat;
 import java.util.Map;

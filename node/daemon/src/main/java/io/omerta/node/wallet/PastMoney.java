@@ -3,7 +3,6 @@ package io.omerta.node.wallet;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.importer.Imported;
 import io.omerta.importer.Payment;
-import io.omerta.node.earnings.Trade;
 import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.History;

@@ -3,6 +3,7 @@ package io.omerta.node.earnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.wallet.Trade;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.util.Map;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.earnings.RentalHistory.Time;
 import io.omerta.node.earnings.RentalRecord.Direction;
+import io.omerta.node.wallet.Trade;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;

@@ -176,9 +176,9 @@ class RenewalIT {
             assertRefused(pair, 40 * HOUR, "the account cannot lock about 86.4 credits .*omerta node wallet.*");
             pair.offer = RentingPair.offer(PRICE, false);
             assertRefused(pair, HOUR, "the provider says: it does not renew this rental; copy your data .*");
-            pair.isOlderProvider = true;
-            assertRefused(pair, HOUR, "the provider runs an older program, which cannot renew; .*");
-            pair.isOlderProvider = false;
+            pair.hasStoppedLending = true;
+            assertRefused(pair, HOUR, "the provider says: it rents out no machines; copy your data .*");
+            pair.hasStoppedLending = false;
             pair.offer = RentingPair.offer(4_000_000, true);
             assertRefused(
                     pair, HOUR, "the provider now asks 4 credits an hour, above the limit of 3.6; .* --price-max 4");

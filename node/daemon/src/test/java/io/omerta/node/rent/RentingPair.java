@@ -106,7 +106,7 @@ final class RentingPair implements AutoCloseable {
     volatile OfferTerms offer;
     volatile boolean isCut;
     volatile boolean hasSlowDisk;
-    volatile boolean isOlderProvider;
+    volatile boolean hasStoppedLending;
     volatile boolean countedTwice;
     volatile long madeMillis;
     volatile Asking consumerAnswers = (peer, question, patience) -> new CompletableFuture<>();
@@ -241,7 +241,7 @@ final class RentingPair implements AutoCloseable {
 
     Note ask(PeerId from, Note question) {
         try {
-            Note answer = isOlderProvider ? null : landlord.answer(from, question);
+            Note answer = hasStoppedLending ? null : landlord.answer(from, question);
             return answer == null ? Note.refusal("it rents out no machines") : answer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -47,7 +47,7 @@ record AnsweringParts(NodeParts parts, Answers answers) implements NodeParts {
     }
 
     @Override
-    public @Nullable List<Struct> heard() {
+    public List<Struct> heard() {
         return parts.heard();
     }
 

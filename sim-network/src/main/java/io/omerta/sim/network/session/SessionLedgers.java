@@ -102,7 +102,7 @@ final class SessionLedgers {
     }
 
     private Optional<LedgerNode> ledgerOf(int node) {
-        return facts.peers().money(node).map(money -> ((PeerLedger) money).node());
+        return facts.peers().money(node).map(PeerLedger::node);
     }
 
     List<SessionCheck> checks() {

@@ -1,4 +1,4 @@
-package io.omerta.node.earnings;
+package io.omerta.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +17,7 @@ public record Trade(long rentalMicros, long rentalSeconds, long otherMicros) {
     }
 
     /** The first part of one deal. */
-    Trade atMost(long microsMax) {
+    public Trade atMost(long microsMax) {
         if (micros() <= microsMax) {
             return this;
         }
@@ -31,13 +31,13 @@ public record Trade(long rentalMicros, long rentalSeconds, long otherMicros) {
                 rentalMicros + more.rentalMicros, rentalSeconds + more.rentalSeconds, otherMicros + more.otherMicros);
     }
 
-    ObjectNode write(ObjectNode json) {
+    public ObjectNode write(ObjectNode json) {
         return json.put("rental_micros", rentalMicros)
                 .put("rental_seconds", rentalSeconds)
                 .put("other_micros", otherMicros);
     }
 
-    static Trade read(JsonNode json) {
+    public static Trade read(JsonNode json) {
         return new Trade(
                 json.required("rental_micros").asLong(),
                 json.required("rental_seconds").asLong(),
