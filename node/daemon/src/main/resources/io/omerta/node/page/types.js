@@ -12,7 +12,7 @@
  * @typedef {{name: string, name_taken: boolean, claims: Record<string, string>, out: boolean, folder: string, invited: boolean,
  *   lends: boolean, paused: boolean, opens_port: boolean, earnings: Earnings, image: {state: string, text: string}}} Owner
  * @typedef {{since: string, peer: string, credits: string, for: string, state: string}} Payment
- * @typedef {{spendable_credits?: string, free_credits: string, locked_credits: string, incoming_credits: string, payments: Payment[]}} Wallet
+ * @typedef {{spendable_credits: string, free_credits: string, locked_credits: string, incoming_credits: string, payments: Payment[]}} Wallet
  * @typedef {{consumer_id: string, consumer_name: string}} Consumer
  * @typedef {Consumer & {session: string, cpus: number, memory_bytes: number, seconds: number, running: boolean, notice?: {seconds: number}}} Vm
  * @typedef {{status: Status, members: Member[], owner: Owner, wallet: Wallet, hosted: {machines: Vm[], waiting: Consumer[]} | null}} Overview
