@@ -1,7 +1,7 @@
 #!/bin/sh
-# Runs Maven on this project with a JDK 17 or newer; arguments are Maven's own.
+# Runs Maven on this project with a JDK 25 or newer; arguments are Maven's own.
 #
-# It uses the Maven on the PATH if that is 3.6.3 or newer. Otherwise it downloads the version in .mvn/maven.sha512 from Apache's
+# It uses the Maven on the PATH if that is 3.10 or newer. Otherwise it downloads the version in .mvn/maven.sha512 from Apache's
 # download site or archive, or only from the Maven repository that MVNW_REPOURL names, checks it and keeps it in ~/.m2/wrapper.
 # For root, apt-get is the last resort.
 set -eu
@@ -23,14 +23,14 @@ apt_install() {
     "$@" </dev/null >/dev/null 2>&1 || { apt-get update >/dev/null && "$@" </dev/null >/dev/null; }
 }
 
-# True if the command "mvn" runs and is 3.6.3 or newer.
+# True if the command "mvn" runs and is 3.10 or newer.
 maven_on_path() {
     command -v mvn >/dev/null 2>&1 || return 1
     version=$(mvn --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9]*\)\.\([0-9]*\)\.\([0-9]*\).*/\1 \2 \3/p')
     [ -n "$version" ] || return 1
     # shellcheck disable=SC2086 # three words
     set -- $version
-    [ $(($1 * 1000000 + $2 * 1000 + $3)) -ge 3006003 ]
+    [ $(($1 * 1000000 + $2 * 1000 + $3)) -ge 3010000 ]
 }
 
 # Downloads address $1 as $work/$zip, and checks it.
@@ -72,9 +72,9 @@ fetch_maven() (
 
 if ! JAVA_HOME=$(find_java javac); then
     if can_apt; then
-        apt_install openjdk-17-jdk-headless || apt_install default-jdk-headless || :
+        apt_install openjdk-25-jdk-headless || :
     fi
-    JAVA_HOME=$(find_java javac) || fail "no JDK 17 or newer found; install one and set JAVA_HOME to its directory"
+    JAVA_HOME=$(find_java javac) || fail "no JDK 25 or newer found; install one and set JAVA_HOME to its directory"
 fi
 export JAVA_HOME
 
@@ -88,7 +88,7 @@ if ! maven_on_path; then
     if [ -x "$fetched/bin/mvn" ] || fetch_maven; then
         mvn=$fetched/bin/mvn
     elif ! { can_apt && apt_install maven && maven_on_path; }; then
-        fail "no Maven found; install 3.6.3 or newer, or set MVNW_REPOURL to a Maven repository that you can reach"
+        fail "no Maven found; install 3.10 or newer, or set MVNW_REPOURL to a Maven repository that you can reach"
     fi
 fi
 

@@ -81,7 +81,7 @@
     <!-- Where the sources are. Whoever publishes packages gives the address: -Domerta.home=https://... -->
     <omerta.home>https://localhost/omerta.git</omerta.home>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -91,26 +91,26 @@
     <commons-statistics-distribution.version>1.3</commons-statistics-distribution.version>
     <commons-statistics-inference.version>1.2</commons-statistics-inference.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <mcp.version>2.2.0</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <reactor.version>3.9.1</reactor.version>
     <jfreechart.version>1.5.6</jfreechart.version>
-    <batik.version>1.19</batik.version>
+    <batik.version>1.20</batik.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <logback.version>1.5.38</logback.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <anthropic.version>3.24.0</anthropic.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <anthropic.version>3.27.0</anthropic.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <junit.version>5.14.4</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <junit.version>5.14.5</junit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <spotless.version>3.11.0</spotless.version>
-    <palantir.version>2.50.0</palantir.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <spotless.version>3.12.0</spotless.version>
+    <palantir.version>2.103.0</palantir.version>
   </properties>
 
   <dependencyManagement>
@@ -142,10 +142,10 @@
       <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <!-- EPL 2.0 or LGPL 2.1. Shortest paths in topologies. -->
-      <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.2</version></dependency>
+      <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.3</version></dependency>
       <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></dependency>
-      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.1.0</version></dependency>
-      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.1</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
       <!-- MIT. The Model Context Protocol; it asks for a candidate of Reactor, so the release is named. -->
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId><version>${mcp.version}</version></dependency>
@@ -154,7 +154,7 @@
       <dependency><groupId>org.jfree</groupId><artifactId>jfreechart</artifactId><version>${jfreechart.version}</version></dependency>
       <dependency><groupId>org.apache.xmlgraphics</groupId><artifactId>batik-svggen</artifactId><version>${batik.version}</version></dependency>
       <dependency><groupId>org.apache.xmlgraphics</groupId><artifactId>batik-dom</artifactId><version>${batik.version}</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>2.0.17</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>2.0.20</version><type>pom</type><scope>import</scope></dependency>
       <!-- LSP4J asks for a range of versions. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
@@ -165,10 +165,10 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <!-- BSD 3-clause. Runs commands on rented machines. -->
-      <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>2.28.8</version></dependency>
+      <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>2.28.10</version></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
-      <dependency><groupId>com.google.javascript</groupId><artifactId>closure-compiler</artifactId><version>v20240317</version></dependency>
+      <dependency><groupId>com.google.javascript</groupId><artifactId>closure-compiler</artifactId><version>v20261118</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>com.anthropic</groupId><artifactId>anthropic-java</artifactId><version>${anthropic.version}</version></dependency>
     </dependencies>
@@ -193,27 +193,26 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <!-- Else a protocol that is put back from an older copy stays in the program as it was edited. -->
           <configuration><overwrite>true</overwrite></configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive><manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries></archive>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
-            <release>17</release>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -235,7 +234,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Two classes at once. So none may have a fixed port, or a fixed name for a namespace or machine. -->
             <forkCount>2</forkCount>
@@ -249,7 +248,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
@@ -272,7 +271,7 @@
         <!-- Installed POMs need the version as a number. "verify" is the last phase before "install". -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -284,7 +283,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -323,7 +322,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
+            <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
               <quiet>true</quiet>
@@ -342,11 +341,9 @@
       </build>
     </profile>
     <profile>
-      <!-- Static checks: format, Error Prone, NullAway. They use compiler internals, hence the range of JDKs; -Dquick
-           leaves them out, for the launcher's own build. Maven holds both conditions together by "and". -->
+      <!-- Static checks: format, Error Prone, NullAway. -Dquick leaves them out, for the launcher's own build. -->
       <id>checks</id>
       <activation>
-        <jdk>[17,22)</jdk>
         <property><name>!quick</name></property>
       </activation>
       <build>

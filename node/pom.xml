@@ -25,7 +25,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- ELK asks for any version of Guava from 15 on, which would change from day to day. -->
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-jre</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <!-- the mock server of Kubernetes brings parts of an older Netty -->
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
@@ -41,12 +41,12 @@
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
-    <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>0.24.0</version></dependency>
+    <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>1.0.0</version></dependency>
     <!-- EPL 2.0. Places the states of diagrams; its serializer and the annotations of Guava are not needed. -->
     <dependency>
       <groupId>org.eclipse.elk</groupId>
       <artifactId>org.eclipse.elk.alg.layered</artifactId>
-      <version>0.10.0</version>
+      <version>0.12.1</version>
       <exclusions>
         <exclusion><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.ecore.xmi</artifactId></exclusion>
         <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
@@ -55,8 +55,8 @@
       </exclusions>
     </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>7.3.1</version><scope>test</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-server-mock</artifactId><version>7.3.1</version><scope>test</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>8.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-server-mock</artifactId><version>8.0.0</version><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
@@ -148,7 +148,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.1</version>
+            <version>2.11.1</version>
             <executions>
               <execution><id>notices</id><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals></execution>
             </executions>
@@ -188,7 +188,7 @@
                 <configuration>
                   <artifactItems>
                     <artifactItem>
-                      <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>9.0.5</version>
+                      <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version>
                       <destFileName>spdx.zip</destFileName>
                     </artifactItem>
                   </artifactItems>
@@ -279,7 +279,7 @@
           <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
-            <version>1.14</version>
+            <version>1.15</version>
             <executions>
               <execution>
                 <id>debian</id>
@@ -329,14 +329,14 @@
       <id>image</id>
       <properties>
         <!-- A JDK with fonts: plug-ins are compiled, and charts are drawn. The digest is of the index of all architectures. -->
-        <omerta.image.base>eclipse-temurin:17.0.20_8-jdk-jammy@sha256:ef4374b4b6b9d813dd3f5b593a35ec9a820cfb64a55994798147cc73435a0208</omerta.image.base>
+        <omerta.image.base>eclipse-temurin:25.0.3_9-jdk-noble</omerta.image.base>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.2</version>
+            <version>3.5.4</version>
             <dependencies>
               <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-layer-filter-extension-maven</artifactId><version>0.3.0</version></dependency>
             </dependencies>

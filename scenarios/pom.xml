@@ -33,8 +33,8 @@
     <dependency><groupId>com.anthropic</groupId><artifactId>anthropic-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <!-- For the benchmark of ledger mutants. -->
-    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.22.1</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.14.4</version><scope>test</scope></dependency>
+    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.30.2</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>1.14.5</version><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

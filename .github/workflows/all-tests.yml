@@ -27,8 +27,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
+      - uses: actions/setup-go@v6
+        with: {go-version: "1.27", cache: false}
       - uses: mamba-org/setup-micromamba@v2
       - name: Run every test once
         # It installs packages, and starts containers and VMs.

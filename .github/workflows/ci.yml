@@ -16,13 +16,9 @@ concurrency:
 
 jobs:
   quick:
-    name: quick tier, JDK ${{ matrix.java }}
+    name: quick tier
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -30,27 +26,26 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - name: Run the README's test command without root
         run: .ci/run --only quick
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-quick-${{ matrix.java }}
+          name: reports-quick
           path: |
             target/ci
             */target/*-reports
             */*/target/*-reports
 
   gate:
-    name: shard ${{ matrix.shard }} of the gate, JDK ${{ matrix.java }}
+    name: shard ${{ matrix.shard }} of the gate
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
         shard: [1, 2]
     steps:
       - uses: actions/checkout@v6
@@ -59,15 +54,21 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
+      - uses: actions/setup-go@v6
+        with: {go-version: "1.27", cache: false}
       - name: Run the static checks and the integration tests
         # It installs packages and creates network namespaces.
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --only checks,integration ${{ matrix.shard }}/2
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-${{ matrix.shard }}-${{ matrix.java }}
+          name: reports-${{ matrix.shard }}
           path: |
             target/ci
             */target/*-reports
@@ -83,8 +84,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
       - name: Build the release
         run: node/package/release.sh "-Domerta.home=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Check that the tag names this version

@@ -4,7 +4,7 @@
 # and run:
 #   omerta swarm run --file sweep-job.yaml
 #   omerta merge shards/[0-9]*/out/*/parts-*
-image: eclipse-temurin:17-jdk
+image: eclipse-temurin:25-jdk
 memory: 2GiB
 allow: none
 count: 8

@@ -6,9 +6,9 @@
 set -eu
 
 root=$1
-wanted=default-jre-headless,adduser,fontconfig,fonts-dejavu-core,systemd-sysv,iproute2,curl,libfaketime
+wanted=openjdk-25-jre-headless,adduser,fontconfig,fonts-dejavu-core,systemd-sysv,iproute2,curl,libfaketime
 if [ ! -e "$root/root/complete" ]; then
-    debootstrap --variant=minbase --include=$wanted bookworm "$root" >/dev/null
+    debootstrap --variant=minbase --include=$wanted trixie "$root" >/dev/null
     touch "$root/root/complete"
 fi
 rm -rf "$root"/opt/omerta* "$root"/var/lib/omerta "$root"/etc/systemd/system/omerta.service.d "$root"/tmp/*

@@ -11,7 +11,7 @@ cd "$1"
 if [ ! -e complete ]; then
     rm -rf root # mmdebstrap refuses what an interrupted run has left
     mmdebstrap --variant=apt --include=systemd-sysv,udev,kmod,dbus,dbus-user-session,libpam-systemd,adduser,procps \
-        --include=linux-image-amd64,tiny-initramfs,qemu-system-x86,bubblewrap,default-jre-headless,openssh-client bookworm root
+        --include=linux-image-amd64,tiny-initramfs,qemu-system-x86,bubblewrap,openjdk-25-jre-headless,openssh-client trixie root
     touch complete
 fi
 version=$(ls root/lib/modules)

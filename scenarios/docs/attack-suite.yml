@@ -21,7 +21,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Carry out the attacks
         run: ./omerta suite scenarios/attacks-v3 --replications ${{ github.event_name == 'schedule' && 100 || 10 }}

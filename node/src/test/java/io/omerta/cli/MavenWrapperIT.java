@@ -85,7 +85,7 @@ class MavenWrapperIT {
 
     @Test
     void aFailedDownloadNamesTheNextStep() throws Exception {
-        assertTrue(mvnw(3, "/elsewhere").contains("install 3.6.3 or newer, or set MVNW_REPOURL"));
+        assertTrue(mvnw(3, "/elsewhere").contains("install 3.10 or newer, or set MVNW_REPOURL"));
     }
 
     @Test

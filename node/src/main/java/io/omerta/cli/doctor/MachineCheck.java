@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record MachineCheck(String name, Status status, String detail, String remedy) {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
-    private static final int OLDEST_JAVA = 17;
+    private static final int OLDEST_JAVA = 25;
 
     public enum Status {
         OK,
@@ -43,7 +43,7 @@ public record MachineCheck(String name, Status status, String detail, String rem
                         "java",
                         Status.FAIL,
                         description,
-                        "install a JDK 17 or newer and set JAVA_HOME to its directory");
+                        "install a JDK 25 or newer and set JAVA_HOME to its directory");
     }
 
     static MachineCheck cores(int count) {

@@ -18,7 +18,6 @@ public final class ThisProgram {
     /** The manifest says the same, but Java reads it only with {@code -jar}. Java 24 warns of RocksDB and JNA without it. */
     private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
-    private static final int NATIVE_ACCESS_SINCE = 22;
 
     private ThisProgram() {}
 
@@ -36,7 +35,7 @@ public final class ThisProgram {
                 // The launcher has taken it from the surroundings; a node of a cluster has no such folder.
                 .filter(option -> !option.equals("-Djava.io.tmpdir=" + System.getenv("TMPDIR")))
                 .forEach(words::add);
-        if (Runtime.version().feature() >= NATIVE_ACCESS_SINCE && !words.contains(NATIVE_ACCESS)) {
+        if (!words.contains(NATIVE_ACCESS)) {
             words.add(NATIVE_ACCESS);
         }
         words.add("-cp");

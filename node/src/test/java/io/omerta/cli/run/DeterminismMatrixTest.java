@@ -289,7 +289,7 @@ class DeterminismMatrixTest {
 
     private record OtherJdk(Path home, int feature) {}
 
-    /** The newest Java 17 or newer that is not the version of this process; skips the test where there is none. */
+    /** The newest Java 25 or newer that is not the version of this process; skips the test where there is none. */
     private static OtherJdk otherJdk() {
         List<Path> candidates = new ArrayList<>();
         Optional.ofNullable(System.getenv("JAVA_HOME")).map(Path::of).ifPresent(candidates::add);
@@ -308,7 +308,7 @@ class DeterminismMatrixTest {
                 .max(Comparator.comparingInt(OtherJdk::feature));
         assumeTrue(
                 other.isPresent(),
-                "no JDK 17 or newer besides this Java " + Runtime.version().feature() + " in JAVA_HOME, /usr/lib/jvm,"
+                "no JDK 25 or newer besides this Java " + Runtime.version().feature() + " in JAVA_HOME, /usr/lib/jvm,"
                         + " /opt/java or /Library/Java/JavaVirtualMachines");
         return other.get();
     }

@@ -24,7 +24,7 @@ record FileEntry(String inode, @Nullable Instant born) {
                 : new FileEntry("unknown", null);
     }
 
-    /** Java 17 on Linux reports the time of the last write as the creation time, so this asks stat(1). */
+    /** Where a file system has no creation time, Java reports that of the last write, so this asks stat(1). */
     private static @Nullable Instant birthTime(Path file) {
         String format = System.getProperty("os.name").equals("Linux") ? "-c%.9W" : "-f%FB";
         ProcessBuilder command = new ProcessBuilder(
