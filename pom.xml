@@ -341,10 +341,10 @@
       </build>
     </profile>
     <profile>
-      <!-- Static checks: format, Error Prone, NullAway. -Dquick leaves them out, for the launcher's own build. -->
-      <id>checks</id>
+      <id>format</id>
       <activation>
         <property><name>!quick</name></property>
+        <file><exists>${maven.multiModuleProjectDirectory}/.git</exists></file>
       </activation>
       <build>
         <plugins>
@@ -353,6 +353,8 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <version>${spotless.version}</version>
             <configuration>
+              <!-- Files that have not changed since keep the layout of an earlier formatter. -->
+              <ratchetFrom>bef48a472d6dcf7663f732cb99a456fe41bc418e</ratchetFrom>
               <java>
                 <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
                 <removeUnusedImports/>
@@ -368,6 +370,17 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Static checks: Error Prone and NullAway. -Dquick leaves them and the format out, for the launcher's own build. -->
+      <id>checks</id>
+      <activation>
+        <property><name>!quick</name></property>
+      </activation>
+      <build>
+        <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>

@@ -23,6 +23,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          fetch-depth: 0
           fetch-depth: 0 # earlier releases are built from the history
       - uses: actions/setup-java@v5
         with:

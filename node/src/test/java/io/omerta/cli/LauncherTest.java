@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The real launcher around a stand-in build, which copies a jar that prints its arguments. */
 @DisabledOnOs(OS.WINDOWS)
 class LauncherTest {
-    private static final String BUILD =
-            """
+    private static final String BUILD = """
             #!/bin/sh
             echo "$@" >>builds
             echo "the compiler says no"
@@ -227,10 +226,9 @@ class LauncherTest {
     void javaBehindAShimIsFound() throws Exception {
         Files.copy(home.resolve("stand-in.jar"), home.resolve("omerta.jar"));
 
-        Ended ended = inShell(
-                """
+        Ended ended = inShell("""
                 mkdir -p shims jdk/bin
-                echo 'JAVA_VERSION="21.0.1"' >jdk/release
+                echo 'JAVA_VERSION="25.0.1"' >jdk/release
                 printf '#!/bin/sh\\necho behind the shim' >jdk/bin/java
                 printf '#!/bin/sh\\necho "    java.home = %s/jdk" >&2' "$PWD" >shims/java
                 chmod +x shims/java jdk/bin/java

@@ -100,9 +100,7 @@ class MavenWrapperIT {
     void theSecondSourceServesACloneWithCrLf() throws Exception {
         Path pin = home.resolve(".mvn/maven.sha512");
         Files.writeString(pin, Files.readString(pin).replace("\n", "\r\n"));
-        standIn(
-                "curl",
-                """
+        standIn("curl", """
                 while [ "$1" != -o ]; do shift; done
                 case $3 in */dist/*.zip) /bin/cp "$HOME"/*.zip "$2" ;; *) echo throttled; exit 22 ;; esac
                 """);

@@ -3,7 +3,6 @@ package io.omerta.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -23,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the packaged jar on the newest JDK that is installed beside the one of the tests. */
 class NewestJavaIT {
-    private static final int WARNS_SINCE = 24;
-
     @TempDir
     private Path folder;
 
@@ -75,7 +72,6 @@ class NewestJavaIT {
                         Stream.of(own), Stream.of(own.getParentFile().listFiles()))
                 .max(Comparator.comparingInt(NewestJavaIT::feature))
                 .orElseThrow();
-        assumeTrue(feature(newest) >= WARNS_SINCE, "this needs JDK " + WARNS_SINCE + " or newer");
         java = newest.toPath().resolve("bin/java");
         node("create");
         Files.writeString(

@@ -18,7 +18,6 @@ public final class ThisProgram {
     /** The manifest says the same, but Java reads it only with {@code -jar}. Java 24 warns of RocksDB and JNA without it. */
     private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
-
     private ThisProgram() {}
 
     /** With the commands of {@code omerta}. */

@@ -24,9 +24,9 @@ class MachineCheckTest {
     private static final long MIB = 1L << 20;
 
     @Test
-    void javaOlderThan17Fails() {
-        assertEquals(OK, MachineCheck.java(17, "17.0.1").status());
-        assertEquals(FAIL, MachineCheck.java(16, "16.0.2").status());
+    void javaOlderThan25Fails() {
+        assertEquals(OK, MachineCheck.java(25, "25.0.1").status());
+        assertEquals(FAIL, MachineCheck.java(24, "24.0.2").status());
     }
 
     @Test

@@ -245,9 +245,10 @@ class DeterminismMatrixTest {
                 } else if (name.equals(EventExport.NAME)) {
                     surroundings.append("events exported\n");
                 } else if (name.equals("scenario.resolved.yaml")) {
-                    text(file).lines().filter(line -> line.contains("queue: ")).forEach(line -> surroundings
-                            .append(line.strip())
-                            .append('\n'));
+                    text(file)
+                            .lines()
+                            .filter(line -> line.contains("queue: "))
+                            .forEach(line -> surroundings.append(line.strip()).append('\n'));
                 }
             }
         }
@@ -303,7 +304,7 @@ class DeterminismMatrixTest {
         }
         Optional<OtherJdk> other = candidates.stream()
                 .map(home -> new OtherJdk(home, feature(home)))
-                .filter(jdk -> jdk.feature() >= 17
+                .filter(jdk -> jdk.feature() >= 25
                         && jdk.feature() != Runtime.version().feature())
                 .max(Comparator.comparingInt(OtherJdk::feature));
         assumeTrue(
