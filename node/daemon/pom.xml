@@ -17,7 +17,7 @@
   <properties>
     <module.name>io.omerta.node.daemon</module.name>
     <tests.forks>3</tests.forks>
-    <errorprone.exempt.tests>Bottleneck|JournalBytes|KilledNodeTest|NamesTest|RestoredProcessTest|SessionLoad|UpgradeTest</errorprone.exempt.tests>
+    <errorprone.exempt.tests>Bottleneck|JournalBytes|KilledNodeTest|NamesTest|RestoredProcessTest|SessionLoad</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

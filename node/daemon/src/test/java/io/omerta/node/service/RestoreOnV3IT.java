@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -233,8 +234,9 @@ class RestoreOnV3IT {
 
         assertEquals(1, warnings(alone, "this steward was restored").size());
         assertFalse(isFirm(alone, payment));
-        assertTrue(assertThrows(NodeRefusedException.class, () -> alone.admissions()
-                        .admit(List.of(CrashScript.PAYEE), false, true))
+        assertTrue(assertThrows(
+                        NodeRefusedException.class,
+                        () -> alone.admissions().admit(List.of(CrashScript.PAYEE), false, true))
                 .getMessage()
                 .contains("restore --confirm"));
         assertTrue(net.ask(alone, "restore", "confirm", true).path("confirmed").asBoolean());
@@ -323,7 +325,7 @@ class RestoreOnV3IT {
             assertFalse(DiskStore.existsIn(folder.root()));
             bob = net.start("bob");
 
-            assertEquals(dump == notes ? 0 : GRANT_MICROS + 11 * CREDIT, net.balanceMicros(bob, annId));
+            assertEquals(Arrays.equals(dump, notes) ? 0 : GRANT_MICROS + 11 * CREDIT, net.balanceMicros(bob, annId));
             assertTrue(bob.ledger().<Boolean>read(ledger -> ledger.readings().hasOwnLimit(annId)));
             assertEquals(List.of(), warnings(bob, "damaged"));
             net.stop(bob);

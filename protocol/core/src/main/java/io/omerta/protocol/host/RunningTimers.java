@@ -73,6 +73,7 @@ public class RunningTimers {
      * @param name of none that runs
      * @param run at least 0
      */
+    @SuppressWarnings("ReferenceEquality") // a shared marker
     public final void add(long name, long run, long handle) {
         if (words == UNUSED) {
             words = new long[UNUSED.length];

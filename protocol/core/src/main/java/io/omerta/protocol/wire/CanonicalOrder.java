@@ -10,6 +10,7 @@ import java.util.Arrays;
 final class CanonicalOrder {
     private CanonicalOrder() {}
 
+    @SuppressWarnings("ReferenceEquality") // a shortcut
     static int compare(Value a, Value b) {
         if (a == b) {
             return 0;

@@ -100,6 +100,7 @@ public final class Struct extends Value {
     }
 
     /** Whether it was made of this very array, which it owns. */
+    @SuppressWarnings("ReferenceEquality") // the very array
     public boolean isMadeOf(Value[] owned) {
         return values == owned;
     }

@@ -82,6 +82,9 @@ public abstract sealed class Value implements Comparable<Value>
                 : CanonicalOrder.compare(this, other);
     }
 
+    @Override
+    public abstract boolean equals(Object other);
+
     /** Of the content alone, and the same in every process. */
     @Override
     public abstract int hashCode();

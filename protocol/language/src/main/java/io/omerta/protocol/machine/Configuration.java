@@ -167,6 +167,7 @@ public final class Configuration implements MachineView {
     }
 
     /** The hashes of this store: those of the earlier one but for the variables that are no longer the same object. */
+    @SuppressWarnings("ReferenceEquality") // unchanged objects keep their hashes
     private long[] storeHashes(StructuralHash hash) {
         Value[] before = hashedStore;
         long[] old = hashes;

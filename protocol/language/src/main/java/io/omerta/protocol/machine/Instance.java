@@ -48,6 +48,7 @@ public final class Instance {
      * @param visible the variables in it, null for all; the others seem to be {@code null}
      * @param at what a view that is too large for a value is a fault of
      */
+    @SuppressWarnings("ReferenceEquality") // the cached view is of that very array
     Struct view(MachineSpec spec, int @Nullable [] visible, Node at) {
         if (view == null || inView != visible) {
             view = spec.view(peer, machine, up, visible, at);

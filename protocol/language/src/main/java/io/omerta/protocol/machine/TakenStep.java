@@ -42,6 +42,7 @@ public final class TakenStep implements Step {
     }
 
     /** Gives the machine what the frame holds of it. */
+    @SuppressWarnings("ReferenceEquality") // a step replaces what it changes
     void end() {
         RunningMachine of = machine;
         boolean hasAssigned = frame.assignments() > 0;

@@ -69,6 +69,7 @@ final class Slots<T> {
     }
 
     /** Removes that very object, which is there; those behind it move up where they may (Knuth 6.4, algorithm R). */
+    @SuppressWarnings("ReferenceEquality") // that very object
     void remove(int hash, T object) {
         int free = first(hash);
         while (objects[free] != object) {

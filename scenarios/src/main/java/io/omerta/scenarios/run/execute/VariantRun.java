@@ -100,6 +100,7 @@ public final class VariantRun {
     }
 
     /** Runs the replication of a number, unless it has been run, here or elsewhere. */
+    @SuppressWarnings("ReferenceEquality") // a shared marker
     void run(ReplicationContext within, int index) throws Exception {
         if (!has(index)) {
             FoundReplication known = context.known() == KnownReplications.NONE

@@ -22,6 +22,7 @@ final class Conversions {
     }
 
     /** Whether every value of a type is one of another, without conversion. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut
     static boolean fits(Type type, Type required) {
         if (type == required || required == Special.UNKNOWN) {
             return true;

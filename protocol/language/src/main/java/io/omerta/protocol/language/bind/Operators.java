@@ -117,7 +117,7 @@ final class Operators {
 
     /** Whether values of the two types are more or less than each other. */
     static boolean areOrdered(Type left, Type right) {
-        return (isNumeric(left) && isNumeric(right)) || (left == right && (left == TIMESTAMP || left == DURATION));
+        return (isNumeric(left) && isNumeric(right)) || (left.equals(right) && (left == TIMESTAMP || left == DURATION));
     }
 
     private static Term comparison(Expression.Binary binary, Term left, Term right) {
@@ -161,9 +161,8 @@ final class Operators {
         return switch (operator) {
             case ADD -> sum(left, right);
             case SUBTRACT -> difference(left, right);
-            case MULTIPLY -> (left == DURATION && isInteger(right)) || (isInteger(left) && right == DURATION)
-                    ? DURATION
-                    : null;
+            case MULTIPLY ->
+                (left == DURATION && isInteger(right)) || (isInteger(left) && right == DURATION) ? DURATION : null;
             case DIVIDE -> left != DURATION ? null : right == DURATION ? FIXED : isInteger(right) ? DURATION : null;
             default -> throw new IllegalArgumentException(operator + " is no arithmetic");
         };
@@ -174,7 +173,7 @@ final class Operators {
             return TIMESTAMP;
         }
         boolean joins = left == DURATION || left == Scalar.STRING || left == Scalar.BYTES;
-        if (joins && left == right) {
+        if (joins && left.equals(right)) {
             return left;
         }
         return left instanceof Type.ListOf && right instanceof Type.ListOf ? Conversions.join(left, right) : null;
@@ -189,7 +188,8 @@ final class Operators {
 
     private static String takes(BinaryOperator operator) {
         return switch (operator) {
-            case ADD -> "adds numbers or durations, or a duration to a timestamp, and joins strings, bytes or lists of one type";
+            case ADD ->
+                "adds numbers or durations, or a duration to a timestamp, and joins strings, bytes or lists of one type";
             case SUBTRACT -> "takes numbers, durations or timestamps, or a duration from a timestamp";
             case MULTIPLY -> "takes numbers, or a duration and an integer";
             case DIVIDE -> "takes numbers, durations, or a duration and an integer";

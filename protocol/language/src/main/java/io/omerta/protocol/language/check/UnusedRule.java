@@ -62,6 +62,7 @@ final class UnusedRule {
     }
 
     /** Whether something other than the function itself names it. */
+    @SuppressWarnings("ReferenceEquality") // an equal declaration is another one
     private boolean isCalled(Name name, Declaration function) {
         Mentions own = new Mentions();
         own.add(DeclarationParts.of(function));
@@ -118,8 +119,9 @@ final class UnusedRule {
 
     private void tell(String kind, Name name, String where, boolean isUsed) {
         boolean meant = isUsed
-                || unresolved.stream().anyMatch(each -> !Spelling.suggest(each, List.of(name.text()))
-                        .isEmpty());
+                || unresolved.stream()
+                        .anyMatch(each ->
+                                !Spelling.suggest(each, List.of(name.text())).isEmpty());
         if (!meant) {
             findings.add(
                     Code.W08, name.span(), "the " + kind + " `" + name + "`" + where + " is never used; remove it");

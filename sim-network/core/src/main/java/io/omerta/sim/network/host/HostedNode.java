@@ -224,6 +224,7 @@ final class HostedNode implements Effects {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // its own timers, not lent ones
     public void startTimer(RunningTimers lent, long timer, long delayNanos) {
         if (!mayAct()) {
             return;

@@ -198,6 +198,7 @@ public final class SimHost {
         return rejections[rejection.ordinal()];
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shared marker
     void transmit(int from, int to, Parcel payload) {
         listener.onSent(from, to, payload);
         send(from, to, payload);
