@@ -1,11 +1,8 @@
 module etcd-raft
 
-go 1.23
-
-require go.etcd.io/raft/v3 v3.6.0
+go 1.27
 
 require (
-	github.com/gogo/protobuf v1.3.2 // indirect
-	github.com/golang/protobuf v1.5.4 // indirect
-	google.golang.org/protobuf v1.33.0 // indirect
+	go.etcd.io/raft/v3 v3.7.0
+	google.golang.org/protobuf v1.36.12
 )

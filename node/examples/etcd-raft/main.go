@@ -17,6 +17,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 const tick = 100 * time.Millisecond
@@ -100,13 +101,13 @@ func (c *cluster) reset(e event) {
 
 func (c *cluster) start(s *server, e event) {
 	if s.disk == nil {
-		first := raftpb.SnapshotMetadata{Index: 1, Term: 1}
+		first := &raftpb.SnapshotMetadata{Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &raftpb.ConfState{}}
 		for node := range c.servers {
 			first.ConfState.Voters = append(first.ConfState.Voters, uint64(node+1)) // Raft counts from 1
 		}
 		s.name, s.disk = e.Name, raft.NewMemoryStorage()
-		must(s.disk.ApplySnapshot(raftpb.Snapshot{Metadata: first}))
-		must(s.disk.SetHardState(raftpb.HardState{Term: 1, Commit: 1}))
+		must(s.disk.ApplySnapshot(&raftpb.Snapshot{Metadata: first}))
+		must(s.disk.SetHardState(&raftpb.HardState{Term: first.Term, Commit: first.Index}))
 	}
 	s.store = newStore()
 	var err error
@@ -130,7 +131,7 @@ func (c *cluster) receive(s *server, e event) {
 	}
 	var message raftpb.Message
 	must(json.Unmarshal(e.Body, &message))
-	if err := s.raft.Step(message); !errors.Is(err, raft.ErrProposalDropped) {
+	if err := s.raft.Step(&message); !errors.Is(err, raft.ErrProposalDropped) {
 		must(err)
 	}
 }
@@ -150,24 +151,24 @@ func (c *cluster) advance(s *server, now time.Duration) {
 		ready := s.raft.Ready()
 		if state := ready.HardState; !raft.IsEmptyHardState(state) {
 			if !c.StoreVote {
-				state.Vote = raft.None // the planted bug
+				state = &raftpb.HardState{Term: state.Term, Commit: state.Commit} // without the vote: the planted bug
 			}
 			must(s.disk.SetHardState(state))
 		}
 		must(s.disk.Append(ready.Entries))
 		for _, m := range ready.Messages {
-			c.emit(effect{"do": "send", "to": m.To - 1, "type": m.Type.String(), "body": m, "bytes": m.Size()})
+			c.emit(effect{"do": "send", "to": m.GetTo() - 1, "type": m.GetType().String(), "body": m, "bytes": proto.Size(m)})
 		}
 		for _, entry := range ready.CommittedEntries {
-			content := fmt.Sprintf("%q of term %d", entry.Data, entry.Term)
-			c.agree("state-machine-safety", c.committed, entry.Index, content, "were both committed at index")
+			content := fmt.Sprintf("%q of term %d", entry.Data, entry.GetTerm())
+			c.agree("state-machine-safety", c.committed, entry.GetIndex(), content, "were both committed at index")
 		}
 		c.apply(s, ready)
 		if ready.SoftState != nil && ready.RaftState == raft.StateLeader {
 			if len(c.leaders) == 0 {
 				c.emit(effect{"do": "sample", "name": "first_leader", "value": now.Seconds()})
 			}
-			c.agree("election-safety", c.leaders, s.raft.BasicStatus().Term, s.name, "both won term")
+			c.agree("election-safety", c.leaders, s.raft.BasicStatus().GetTerm(), s.name, "both won term")
 		}
 		if ready.SoftState != nil || !raft.IsEmptyHardState(ready.HardState) {
 			c.report(s)
@@ -178,9 +179,9 @@ func (c *cluster) advance(s *server, now time.Duration) {
 
 func (c *cluster) report(s *server) {
 	status := s.raft.BasicStatus()
-	detail := fmt.Sprint("term ", status.Term)
-	if status.Vote != raft.None {
-		detail += ", voted for " + c.servers[status.Vote-1].name
+	detail := fmt.Sprint("term ", status.GetTerm())
+	if status.GetVote() != raft.None {
+		detail += ", voted for " + c.servers[status.GetVote()-1].name
 	}
 	c.emit(effect{"do": "state", "name": status.RaftState.String()[len("State"):], "detail": detail})
 }

@@ -48,7 +48,7 @@ func (c *cluster) serve(s *server, body []byte) {
 // apply executes committed entries, and then the reads that waited for them.
 func (c *cluster) apply(s *server, ready raft.Ready) {
 	for _, entry := range ready.CommittedEntries {
-		s.applied = entry.Index
+		s.applied = entry.GetIndex()
 		var r request
 		if json.Unmarshal(entry.Data, &r) != nil || s.done[r.ID] {
 			continue

@@ -66,7 +66,7 @@ var cases = map[string]func(){
 		bytes, order := make([]byte, 8), []int{}
 		_, _ = cryptorand.Read(bytes)
 		numbers := map[int]bool{}
-		for i := 0; i < 30; i++ {
+		for i := range 30 {
 			numbers[i] = true
 		}
 		for number := range numbers {
