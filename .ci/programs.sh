@@ -19,12 +19,24 @@ unpack() {
     (cd "target/$2" && apt-get update -qq && apt-get download -qq "$1" && dpkg -x ./*.deb .) || exit 3
 }
 
+# Debian's compilers and interpreters are too old, so these must be on the PATH. The further arguments print the version of $1.
+require_version() {
+    local found
+    found=$("${@:3}" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)*' | head -n 1)
+    printf '%s\n' "$2" "$found" | sort -C -V && return
+    echo ".ci/run: the tests need $1 $2 or later as \"$3\" on the PATH; found ${found:-none}" >&2
+    exit 3
+}
+
 install_programs() {
+    require_version Python 3.15 python3 --version
+    require_version Go 1.27 go version
+    require_version Node.js 26 node --version
+    require_version GCC 16 gcc -dumpversion
+
     local needed=(chromium qemu-system-x86 qemu-utils squashfs-tools bubblewrap openssh-client iproute2 nftables tcpdump python3-pandas
-        r-base-core shellcheck umoci parallel python3-venv git gcc libc6-dev busybox systemd strace curl
+        r-base-core shellcheck umoci parallel git libc6-dev busybox systemd strace curl
         desktop-file-utils xdg-utils xvfb xauth libglib2.0-bin)
-    command -v npm >/dev/null || needed+=(nodejs npm)
-    command -v go >/dev/null || needed+=(golang-go)
     install_packages "${needed[@]}"
 
     unpack miniupnpd-nftables miniupnpd
