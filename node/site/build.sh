@@ -18,7 +18,7 @@ install_tools() {
 }
 
 [ -e "$tools/complete" ] || install_tools || {
-    echo "build.sh: cannot install the site's tools. They need Python 3.11 or newer with venv, npm, and access to both registries. No site was built." >&2
+    echo "build.sh: cannot install the site's tools. They need Python 3.15 or newer with venv, Node.js 26 or newer with npm, and access to both registries. No site was built." >&2
     exit 3
 }
 exec "$tools/bin/python" -B build.py "$tools/node_modules"
