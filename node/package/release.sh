@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the release in target/release: archive, Debian package, wheel, OCI image, notices, SBOM and their checksums.
-# Needs a JDK, and Python 3.11 with pip; neither root nor Docker.
+# Needs a JDK, and Python 3.15 with pip; neither root nor Docker.
 set -eu
 
 fail() {
@@ -24,7 +24,7 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 
 python3 -m pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" ./node/python ||
-    fail "cannot build the wheel, which needs Python 3.11 or newer with pip"
+    fail "cannot build the wheel, which needs Python 3.15 or newer with pip"
 [ -f "$out/omerta-$version-py3-none-any.whl" ] || fail "the wheel has another version; run node/package/set-version.sh $version"
 
 ./mvnw -B "-P$profiles" -Dquick -Dmaven.test.skip "$@" clean package ||

@@ -1,7 +1,5 @@
 """What the nodes in this folder share: handlers, calls and timers on asyncio. Each has its bug with --bug."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json
@@ -39,7 +37,7 @@ class Node:
         self.send(to, {**body, "msg_id": msg_id})
         try:
             return await asyncio.wait_for(self._replies[msg_id], 1)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             return {"type": "error", "code": TIMEOUT}
         finally:
             del self._replies[msg_id]

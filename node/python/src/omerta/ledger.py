@@ -7,8 +7,6 @@ The exit status is 0 if both ledgers agree, 1 if one differs, and 3 if the input
 This file needs only the standard library, so a copy of it runs too.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import math

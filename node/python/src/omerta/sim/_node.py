@@ -4,16 +4,15 @@ import itertools
 from collections.abc import Callable, Iterator, Mapping, MutableMapping, Sequence
 from functools import cached_property
 from random import Random
-from typing import Any, ClassVar, Generic, Literal, Self, TypeVar
+from typing import Any, ClassVar, Literal, Self
 
 from omerta.sim._json import encode, encode_name
-from omerta.sim._storage import Arguments, Storage
+from omerta.sim._storage import Storage
 
-Value = TypeVar("Value")
 Callbacks = dict[int, tuple[Callable[..., object], tuple[Any, ...]]]
 
 
-class derived(Generic[Value]):  # a decorator, like property
+class derived[Value]:  # a decorator, like property
     """A property that gives way to a model's own attribute of the same name."""
 
     def __init__(self, getter: Callable[[Any], Value]) -> None:
@@ -40,7 +39,7 @@ class Timer:
 
     __slots__ = ("_id", "_node")
 
-    def __init__(self, node: "Node", id: int) -> None:
+    def __init__(self, node: Node, id: int) -> None:
         self._node = node
         self._id = id
 
@@ -162,7 +161,9 @@ class Node:
         size = "" if bytes is None else f',"bytes":{bytes}'
         self._sim_act(f'{{"do":"send","to":{receiver},"type":{encode_name(type)},"body":{encode(body)}{size}}}')
 
-    def after(self, seconds: float, callback: Callable[[*Arguments], object], *arguments: *Arguments) -> Timer:
+    def after[*Arguments](
+        self, seconds: float, callback: Callable[[*Arguments], object], *arguments: *Arguments
+    ) -> Timer:
         """Calls `callback(*arguments)` later. Any number of timers may run; a crash cancels them."""
         timer = next(self._sim.timer_ids)
         name = encode_name(getattr(getattr(callback, "func", callback), "__name__", "wake"))  # also of a partial

@@ -3,11 +3,9 @@
 import json
 from collections.abc import Callable
 from enum import Enum
-from typing import Any, Final, TypeVarTuple
+from typing import Any, Final
 
 from omerta.sim._json import encode
-
-Arguments = TypeVarTuple("Arguments")
 
 
 class Damage(Enum):
@@ -68,7 +66,7 @@ class Storage:
         self._values.pop(key, None)
         self._logs.pop(key, None)
 
-    def flush(self, callback: Callable[[*Arguments], object] | None = None, *arguments: *Arguments) -> None:
+    def flush[*Arguments](self, callback: Callable[[*Arguments], object] | None = None, *arguments: *Arguments) -> None:
         """Makes the writes so far durable, and then calls `callback(*arguments)`. The node goes on meanwhile."""
         self._await_flush(callback or (lambda: None), arguments)
 
