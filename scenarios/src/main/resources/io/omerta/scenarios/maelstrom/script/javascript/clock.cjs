@@ -89,9 +89,14 @@ class Clock {
     return this.nowNanos;
   }
 
+  /** @return {bigint} */
+  readUnixNanos() {
+    return BigInt(this.read()) + this.unixOffsetNanos;
+  }
+
   /** @return {number} */
   readUnixMillis() {
-    return Number((BigInt(this.read()) + this.unixOffsetNanos) / BigInt(MILLISECOND));
+    return Number(this.readUnixNanos() / BigInt(MILLISECOND));
   }
 
   /**

@@ -71,8 +71,8 @@ function install(seed, processId) {
     randomFillSync: fill,
     randomInt: withCallback(randomInt),
     randomUUID,
+    randomUUIDv7,
   });
-  if ("randomUUIDv7" in crypto) Object.assign(crypto, { randomUUIDv7 });
   // crypto.getRandomValues and the global crypto lead here.
   Object.defineProperties(crypto.webcrypto, { getRandomValues: { value: fill }, randomUUID: { value: randomUUID } });
   Object.defineProperties(process, { pid: { value: processId }, ppid: { value: 1 } });

@@ -5,13 +5,13 @@ const asyncHooks = require("async_hooks");
 const fs = require("fs");
 const Module = require("module");
 const { resolve } = require("path");
-const v8 = require("v8");
 const streams = require("./streams.cjs");
 const wire = require("./wire.cjs");
 
 const PROCESS = ["starts a process", "do that work in the node itself"];
 const THREAD = ["starts a worker thread", "use promises and timers"];
 const NETWORK = ["uses the network", "send messages through standard output"];
+const NATIVE = "use a package that is written in JavaScript";
 const FILES = "keep state in memory or in the service lin-kv, and log to standard error";
 
 /** By the names that async_hooks gives to the work that Node.js does in real time. */
@@ -100,13 +100,38 @@ function wrapFiles(names, replacement) {
   wrap(fs.promises, names, replacement);
 }
 
+/**
+ * @param {string} name of a module that a build of Node.js may lack
+ * @return {Record<string, any>} without the warning that it is experimental
+ */
+function optional(name) {
+  const { emitWarning } = process;
+  process.emitWarning = () => {};
+  const exported = Module.isBuiltin(name) ? require(name) : {};
+  process.emitWarning = emitWarning;
+  return exported;
+}
+
+function guardDatabases() {
+  const sqlite = optional("node:sqlite");
+  /** @type {ProxyHandler<any>} */
+  const onlyInMemory = {
+    construct(target, values, kind) {
+      if (String(values[0]) !== ":memory:") wire.refuse(`keeps state in the file ${values[0]}`, FILES);
+      return Reflect.construct(target, values, kind);
+    },
+  };
+  wrap(sqlite, "Database DatabaseSync", (original) => new Proxy(original, onlyInMemory));
+  wrap(sqlite, "backup", refusal(["changes files", FILES]));
+}
+
 function guardFiles() {
   wrapFiles(
-    "mkdir mkdtemp rename rm rmdir unlink link symlink copyFile cp truncate",
+    "mkdir mkdtemp mkdtempDisposable mkstemp rename rm rmdir unlink link symlink copyFile cp truncate",
     refusal(["changes files", FILES]),
   );
   wrapFiles(
-    "readFile existsSync access stat lstat",
+    "readFile openAsBlob existsSync access stat lstat",
     (original) =>
       (file, ...others) => (note(file, "examine"), original(file, ...others)),
   );
@@ -141,13 +166,14 @@ function guardFiles() {
 /** Before the standard streams are diverted, which then come first. */
 function install() {
   guardFiles();
+  guardDatabases();
   wrap(globalThis, "fetch", refusal(NETWORK));
   wrap(process, "kill", refusal(["sends a signal", "call process.exit to end a node"]));
-  wrap(process, "dlopen", refusal(["loads a native add-on", "use a package that is written in JavaScript"]));
+  wrap(process, "dlopen", refusal(["loads a native add-on", NATIVE]));
   wrap(require("child_process"), "spawn fork exec execFile spawnSync execSync execFileSync", refusal(PROCESS));
-  if (parseInt(process.versions.node, 10) < 20) {
-    wrap(globalThis, "structuredClone", () => (value) => v8.deserialize(v8.serialize(value))); // the original opens a port
-  }
+  wrap(process, "execve", refusal(PROCESS));
+  wrap(Atomics, "waitAsync", refusal(["calls Atomics.waitAsync", "use promises and timers"]));
+  wrap(optional("node:ffi"), "dlopen DynamicLibrary", refusal(["calls C through node:ffi", NATIVE]));
   const threads = require("worker_threads");
   wrap(threads, "Worker", refusal(THREAD));
   Object.assign(threads, { isMainThread: true, parentPort: null, threadId: 0 });

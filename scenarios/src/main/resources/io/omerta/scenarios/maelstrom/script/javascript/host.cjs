@@ -2,7 +2,7 @@
 // its own globals and modules, which starts in a fraction of the time of a process.
 "use strict";
 
-if (parseInt(process.versions.node, 10) < 18) {
+if (parseInt(process.versions.node, 10) < 26) {
   console.error("this is Node.js " + process.versions.node);
   process.exit(1);
 }

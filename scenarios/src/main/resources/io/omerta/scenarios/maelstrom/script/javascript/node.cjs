@@ -12,31 +12,26 @@ const wire = require("./wire.cjs");
 
 const realImmediate = setImmediate;
 
-/** The errors of this turn that the node's own listeners have had. */
-const reported = new Set();
-
 /** @param {any} status */
 function exited(status) {
   wire.fail("EXITED", `exited with status ${status ?? process.exitCode ?? 0}`);
 }
 
 /** @param {any} error */
-function uncaught(error) {
+function refuseIfOurs(error) {
   if (error?.code === "ERR_WORKER_UNSUPPORTED_OPERATION") wire.refuse(`calls ${error.message.split(" ")[0]}`, "do without it");
-  if (process.listenerCount("uncaughtException") > 0) return;
-  wire.put(2, inspect(error) + "\n");
-  exited(1);
 }
 
-/** Some versions of Node.js report each uncaught error of a worker twice. */
-function reportErrorsOnce() {
+/** Node.js emits the event for an error that no capture callback has taken. */
+function exitAtUncaughtErrors() {
   const emit = process.emit;
   Reflect.set(process, "emit", (/** @type {any[]} */ ...values) => {
-    if (values[0] === "uncaughtException") {
-      if (reported.has(values[1])) return true;
-      reported.add(values[1]);
+    const hasListeners = Reflect.apply(emit, process, values);
+    if (values[0] === "uncaughtException" && !hasListeners) {
+      wire.put(2, inspect(values[1]) + "\n");
+      exited(1);
     }
-    return Reflect.apply(emit, process, values);
+    return hasListeners;
   });
 }
 
@@ -74,7 +69,6 @@ function* callbacks() {
  */
 function turn(pending) {
   realImmediate(turn, pending);
-  reported.clear();
   if (!guard.isBusy()) pending.next().value();
 }
 
@@ -86,7 +80,7 @@ timers.install();
 guard.install();
 streams.install();
 Object.assign(process, { exit: exited, abort: () => exited(134) });
-process.on("uncaughtExceptionMonitor", uncaught);
-reportErrorsOnce();
+process.on("uncaughtExceptionMonitor", refuseIfOurs);
+exitAtUncaughtErrors();
 guard.start();
 realImmediate(turn, callbacks());

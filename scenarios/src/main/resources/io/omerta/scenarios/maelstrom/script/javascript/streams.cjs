@@ -104,6 +104,10 @@ function install() {
     const callback = others.pop();
     setImmediate(callback, null, write(descriptor, others[0], others[1], others[2]), others[0]);
   });
+  divert("writevSync", (descriptor, parts) => put(descriptor, Buffer.concat(parts)));
+  divert("writev", (descriptor, parts, ...others) => {
+    setImmediate(others.pop(), null, put(descriptor, Buffer.concat(parts)), parts);
+  });
   divert("writeFileSync", put);
   divert("appendFileSync", put);
   divert("openSync", (descriptor) => descriptor);

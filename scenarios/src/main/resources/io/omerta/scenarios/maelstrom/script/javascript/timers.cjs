@@ -86,6 +86,10 @@ class Timer {
     return this.keepsAlive;
   }
 
+  [Symbol.dispose]() {
+    this.close();
+  }
+
   /** @return {number} */
   [Symbol.toPrimitive]() {
     return this.id;
@@ -229,10 +233,44 @@ function installClocks() {
   });
 }
 
+/** A build of Node.js may lack Temporal. */
+function installTemporal() {
+  if (!globalThis.Temporal) return;
+  const instant = () => new Temporal.Instant(clock.readUnixNanos());
+  const zoned = (zone = Temporal.Now.timeZoneId()) => instant().toZonedDateTimeISO(zone);
+  replace(Temporal.Now, {
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone) => zoned(zone).toPlainTime(),
+  });
+}
+
+/** Without a date, a format shows the present. */
+function installDateFormats() {
+  const formats = Intl.DateTimeFormat.prototype;
+  const { formatToParts } = formats;
+  const boundFormat = /** @type {Function} */ (Object.getOwnPropertyDescriptor(formats, "format")?.get);
+  Object.defineProperty(formats, "format", {
+    get() {
+      const format = boundFormat.call(this);
+      return (date = Date.now()) => format(date);
+    },
+  });
+  replace(formats, {
+    formatToParts(date = Date.now()) {
+      return formatToParts.call(this, date);
+    },
+  });
+}
+
 /** After the first step has set the clock. */
 function install() {
   installTimers();
   installClocks();
+  installTemporal();
+  installDateFormats();
 }
 
 module.exports = { install, queue, immediates };

@@ -2,7 +2,7 @@
 
 import sys
 
-if sys.version_info < (3, 9):  # noqa: UP036
+if sys.version_info < (3, 15):  # noqa: UP036
     sys.exit("this is Python " + sys.version.split()[0])
 
 from omerta_shim import nodes

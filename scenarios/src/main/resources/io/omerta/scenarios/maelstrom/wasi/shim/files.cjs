@@ -2,7 +2,7 @@
 // file there goes to its standard error, since many nodes keep a log.
 "use strict";
 
-const { System, Errno } = require("./system.cjs");
+const { Errno } = require("./system.cjs");
 const wire = require("./wire.cjs");
 
 const INPUT = 0;
@@ -21,7 +21,7 @@ const PATHS_MAX = 1024;
 
 class Files {
   /**
-   * @param {System} system
+   * @param {InstanceType<typeof import("./system.cjs").System>} system
    * @param {boolean} isNonBlocking whether a read returns at once when there is no input
    */
   constructor(system, isNonBlocking) {

@@ -31,7 +31,7 @@ function describeExit(status) {
 
 /**
  * A failure that a native build would not have is no verdict on the program.
- * @param {Files} files
+ * @param {InstanceType<typeof Files>} files
  * @param {string} ending
  */
 function reportEnd(files, ending) {

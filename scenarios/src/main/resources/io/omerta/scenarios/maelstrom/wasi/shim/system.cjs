@@ -85,7 +85,7 @@ class System {
       if (this.isDismissed) throw wire.DISMISSED; // C++ can catch it
       if (!call) {
         const [deed, wayOut] = name.startsWith("sock_") ? ["the network", "send messages"] : ["files", "keep its state in memory"];
-        wire.fail("UNSUPPORTED", `calls ${name}, but a module has no access to ${deed}; ${wayOut} instead`);
+        return wire.fail("UNSUPPORTED", `calls ${name}, but a module has no access to ${deed}; ${wayOut} instead`);
       }
       if (this.memory && this.bytes.length === 0) {
         this.bytes = Buffer.from(this.memory.buffer); // growth empties the old view

@@ -1,7 +1,5 @@
 """The modules time and datetime."""
 
-from __future__ import annotations
-
 import copyreg
 import datetime
 import os
@@ -15,6 +13,7 @@ from .scheduler import never, scheduler
 
 _Date = datetime.date
 _Datetime = datetime.datetime
+_OWN_TIMERS = "use threading.Timer, asyncio or the timeout of select"
 
 
 def _unix_ns() -> int:
@@ -56,7 +55,7 @@ class _StandIn(type):
 
 
 class _VirtualDate(_Date, metaclass=_StandIn):
-    """From Python 3.15 on, the real today() reads the system's clock itself."""
+    """The real today() reads the system's clock itself."""
 
     __slots__ = ()
 
@@ -78,7 +77,7 @@ class _VirtualDatetime(_Datetime, metaclass=_StandIn):
 
     @classmethod
     def utcnow(cls) -> Any:
-        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+        return cls.now(datetime.UTC).replace(tzinfo=None)
 
 
 _REAL: dict[type, type] = {_VirtualDate: _Date, _VirtualDatetime: _Datetime}
@@ -108,5 +107,6 @@ def install() -> None:
         setattr(datetime, real.__name__, virtual)
         # Pickle finds a class by its name, which now leads to the stand-in.
         copyreg.pickle(real, lambda value: (getattr(datetime, type(value).__name__), value.__reduce__()[1]))
-    alarm = refusal("sets a timer that sends a signal", "use threading.Timer, asyncio or the timeout of select")
+    alarm = refusal("sets a timer that sends a signal", _OWN_TIMERS)
     replace(signal, alarm=alarm, setitimer=alarm, sigtimedwait=alarm, pause=lambda: scheduler.wait(never))
+    replace(os, timerfd_create=refusal("sets a timer of the system", _OWN_TIMERS))

@@ -1,7 +1,5 @@
 """What differs between two real processes: random bytes and the process id."""
 
-from __future__ import annotations
-
 import os
 import platform
 import random
@@ -9,7 +7,7 @@ import socket
 import uuid
 from typing import Any
 
-from .replacing import nothing, replace
+from .replacing import replace
 
 _source = random.Random(0)
 
@@ -32,7 +30,7 @@ def install() -> None:
     replace(os, uname=lambda: os.uname_result((system.sysname, "localhost", *system[2:])))
     replace(platform, _uname_cache=None)
     replace(socket, gethostname=lambda: "localhost")
-    replace(uuid, _generate_time_safe=None, _load_system_functions=nothing, _node=0x020000000001)
+    replace(uuid, _generate_time_safe=None, _node=0x020000000001)
 
 
 def start(seed: int, process_id: int) -> None:

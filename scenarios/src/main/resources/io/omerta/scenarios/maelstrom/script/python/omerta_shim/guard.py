@@ -1,7 +1,6 @@
 """Refuses what would reach past the shim, or from one node to another. It is no sandbox."""
 
-from __future__ import annotations
-
+import _interpreters
 import _posixsubprocess
 import builtins
 import io
@@ -9,6 +8,7 @@ import os
 import sys
 from collections.abc import Callable
 from functools import partial
+from multiprocessing.process import BaseProcess
 from typing import Any
 
 from . import streams, wire
@@ -90,6 +90,9 @@ def start() -> None:
     replace(builtins, open=virtual_open)
     replace(io, open=virtual_open)
     replace(os, stat=partial(_examine, os.stat), access=partial(_examine, os.access))
+    replace(os, statx=partial(_examine, getattr(os, "statx", os.stat)))
     replace(os, listdir=partial(_list, os.listdir), scandir=partial(_list, os.scandir))
     replace(_posixsubprocess, fork_exec=refusal(*_PROCESS))
+    replace(BaseProcess, start=refusal(*_PROCESS))  # or the files of its fork server would get the blame
+    replace(_interpreters, create=refusal("starts another interpreter", "use threads or asyncio"))
     sys.addaudithook(_audit)

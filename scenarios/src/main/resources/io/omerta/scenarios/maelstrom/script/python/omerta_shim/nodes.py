@@ -1,7 +1,5 @@
 """Forks each node from a process that has loaded the library but none of the user's code, so no state is shared."""
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import importlib

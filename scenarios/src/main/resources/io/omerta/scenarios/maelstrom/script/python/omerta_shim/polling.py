@@ -1,7 +1,5 @@
 """The modules select, selectors and asyncio. asyncio keeps its own event loop, and only waits in another way."""
 
-from __future__ import annotations
-
 import asyncio
 import select
 import selectors
@@ -150,4 +148,6 @@ def install() -> None:
 
     replace(asyncio, as_completed=as_completed_in_order)
     replace(asyncio.tasks, Task=_Task)
+    for module in (asyncio, asyncio.tasks):
+        replace(module, eager_task_factory=asyncio.create_eager_task_factory(_Task))
     replace(vars(asyncio.tasks)["_GatheringFuture"], __hash__=serial_hash)

@@ -1,7 +1,5 @@
 """How the other modules change the standard library."""
 
-from __future__ import annotations
-
 import os
 import traceback
 from collections.abc import Callable
@@ -11,7 +9,7 @@ from . import wire
 
 
 def replace(owner: object, **attributes: object) -> None:
-    """Sets those attributes that the owner has in this version of Python and on this system."""
+    """Sets those attributes that the owner has on this system."""
     for name, value in attributes.items():
         if hasattr(owner, name):
             setattr(owner, name, value)

@@ -4,8 +4,6 @@ Each thread of the node is a real thread, but all except one are held at their g
 gate as its last act, so the system's scheduler decides nothing.
 """
 
-from __future__ import annotations
-
 import math
 from _thread import allocate_lock
 from collections import deque

@@ -1,7 +1,5 @@
 """Standard input, output and error, in each way that a script can reach them."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import os
@@ -123,7 +121,7 @@ def standard(descriptor: int, mode: str = "", buffering: int = -1) -> Any:
 
 
 def install() -> None:
-    read, write, dup, fstat = os.read, os.write, os.dup, os.fstat
+    read, readinto, write, dup, fstat = os.read, os.readinto, os.write, os.dup, os.fstat
 
     def virtual_read(descriptor: int, size: int) -> bytes:
         if descriptor != 0:
@@ -133,6 +131,14 @@ def install() -> None:
             raise BlockingIOError(11, "Resource temporarily unavailable")
         return data
 
+    def virtual_readinto(descriptor: int, buffer: Any) -> int:
+        if descriptor != 0:
+            return readinto(descriptor, buffer)
+        target = memoryview(buffer).cast("B")
+        data = virtual_read(0, len(target))
+        target[: len(data)] = data
+        return len(data)
+
     def virtual_write(descriptor: int, data: bytes) -> int:
         return wire.put(descriptor, data) if descriptor in (1, 2) else write(descriptor, data)
 
@@ -140,6 +146,7 @@ def install() -> None:
     replace(
         os,
         read=virtual_read,
+        readinto=virtual_readinto,
         write=virtual_write,
         fstat=lambda descriptor: fstat(1 if descriptor == 2 else descriptor),
         writev=lambda descriptor, parts: virtual_write(descriptor, b"".join(parts)),

@@ -1,18 +1,19 @@
 """The module threading on the scheduler. Its events, conditions, timers and queues are built on Lock and Thread."""
 
-from __future__ import annotations
-
 import _thread
 import contextvars
+import importlib
 import itertools
+import sys
 import threading
 import time
 from _thread import start_new_thread
 from collections.abc import Callable
+from types import SimpleNamespace
 from typing import Any
 
 from . import wire
-from .replacing import refuse_if_ours, replace
+from .replacing import refusal, refuse_if_ours, replace
 from .scheduler import Task, scheduler
 
 THREADS_MAX = 2_000
@@ -58,6 +59,21 @@ class Lock:
         self._is_locked = False
 
 
+class _ImportLock:
+    """Where a thread waits for a module that another is loading. Only that wait lets others run."""
+
+    _is_locked = False
+
+    def acquire(self, blocking: bool = True) -> bool:
+        if self._is_locked and not (blocking and scheduler.wait(lambda: not self._is_locked)):
+            return False
+        self._is_locked = True
+        return True
+
+    def release(self) -> None:
+        self._is_locked = False
+
+
 def serial_hash(self: Any) -> int:
     """In place of the address, which would give each process its own order of a set."""
     if not hasattr(self, "_serial_hash"):
@@ -67,7 +83,7 @@ def serial_hash(self: Any) -> int:
 
 def _run(thread: Any) -> None:
     try:
-        thread.run()
+        thread._context.run(thread.run)
     except BaseException as error:
         thread._invoke_excepthook(thread)
         refuse_if_ours(error)
@@ -77,7 +93,7 @@ def _live(task: Task) -> None:
     """Holds no object of the node, whose finalizer would run after the next thread has begun."""
     task.gate.acquire()
     try:
-        contextvars.Context().run(_run, _running[task.number])
+        _run(_running[task.number])
     finally:
         del _running[task.number]
         scheduler.leave()
@@ -86,6 +102,8 @@ def _live(task: Task) -> None:
 def _start(self: Any) -> None:
     if self._started.is_set():
         raise RuntimeError("threads can only be started once")
+    if self._context is None:
+        self._context = contextvars.copy_context() if sys.flags.thread_inherit_context else contextvars.Context()
     task = Task(next(_numbers))
     try:
         if len(_running) >= THREADS_MAX:
@@ -125,6 +143,8 @@ def install() -> None:
     replace(threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, _time=time.monotonic)
     replace(threading.Thread, start=_start, join=_join, is_alive=_is_alive)
     replace(_thread, start_new_thread=_start_function, start_new=_start_function)
+    replace(_thread, start_joinable_thread=refusal("calls _thread.start_joinable_thread", "use threading.Thread"))
+    replace(vars(importlib)["_bootstrap"], _thread=SimpleNamespace(vars(_thread), allocate_lock=_ImportLock))
 
     # These modules take their locks and clocks when they are imported.
     import _threading_local

@@ -1,7 +1,5 @@
 """The pipes to the simulator. Host.java describes what goes through them."""
 
-from __future__ import annotations
-
 import os
 import sys
 from os import _exit, read, write
