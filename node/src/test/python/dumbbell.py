@@ -2,7 +2,7 @@
 """Measures Linux Reno on the dumbbell that DumbbellTest simulates.
 
 A bulk flow fills each of several links for about 200 s. From 10 s on,
-a new connection sends 100 kB every 5 s. The script needs root, cc and iproute2,
+a new connection sends 100 kB every 5 s. The script needs root, GCC 16 and iproute2,
 takes four minutes, and runs in two network namespaces without a way out.
 Run it on an idle computer: a stalled emulator adds delay and overflows short queues.
 """
@@ -80,7 +80,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         program = f"{folder}/link"
         source = Path(__file__).resolve().parents[1] / "c/link.c"
-        subprocess.run(["cc", "-O2", "-o", program, source], check=True)
+        subprocess.run(["gcc", "-std=c23", "-O2", "-o", program, source], check=True)
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
         with subprocess.Popen([program, str(len(links))], **pipes) as emulator:
             for link in links:

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.process.ThisProgram;
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Results on a file system without symbolic links and locks. A preloaded library makes those system calls fail. */
 @EnabledOnOs(OS.LINUX)
 class NetworkShareIT {
-    private static final String LIBRARY =
-            """
+    private static final String LIBRARY = """
             #include <errno.h>
             #include <sys/syscall.h>
             long syscall(long, ...);
@@ -39,9 +38,9 @@ class NetworkShareIT {
 
     @BeforeEach
     void compileLibrary() throws Exception {
-        Guests.program("cc", "gcc");
+        Languages.requireGcc();
         Files.writeString(folder.resolve("share.c"), LIBRARY);
-        succeed(new ProcessBuilder("cc", "-shared", "-fPIC", "-o", "share.so", "share.c"));
+        succeed(new ProcessBuilder("gcc", "-std=c23", "-shared", "-fPIC", "-o", "share.so", "share.c"));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class NewMaelstromCommand implements Callable<Integer> {
         terminal.out().println("wrote " + scenario);
         if (go != null) {
             terminal.out().println("build the node with: " + go.buildCommand());
-            terminal.out().println("that needs Go 1.21 or later, and running it Node.js 18 or later");
+            terminal.out().println("that needs Go 1.27 or later, and running it Node.js 26 or later");
         }
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("search for a failure with: " + RunCommandLine.of("hunt", scenario));

@@ -3,7 +3,7 @@ package io.omerta.cli.maelstrom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +17,8 @@ class GoNodesIT extends ExampleNodes {
 
     @BeforeAll
     static void build(@TempDir Path folder) throws Exception {
-        Guests.require(Guests.succeeds("go", "version"), "this needs Go 1.23 or later (package golang-go)");
-        Guests.require(Guests.succeeds("node", "--version"), "this needs Node.js (package nodejs)");
+        Languages.requireGo();
+        Languages.requireNodeJs();
         module = folder.resolve("nodes.wasm").toString();
         assertEquals("", tool("gofmt", "-l", "."));
         tool("go", "build", "-gcflags=syscall=-l", "-buildvcs=false", "-o", module);

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.cli.scenario.Workspace;
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.hunt.FaultModel;
 import io.omerta.scenarios.hunt.Hunt;
@@ -40,7 +40,7 @@ class MaelstromIT {
 
     @BeforeEach
     void copyExamples(@TempDir Path folder) throws IOException {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
         user = new Workspace(folder);
         for (String name : List.of("node.py", "broadcast.py", "echo.py")) {
             user.write(name, Files.readString(Path.of("examples/maelstrom/python", name)));
@@ -148,9 +148,7 @@ class MaelstromIT {
 
     @Test
     void aSlowGossipAlongALineHasTimeToCatchUp() throws IOException {
-        user.write(
-                "slow.py",
-                """
+        user.write("slow.py", """
                 import asyncio
                 from node import Node
                 node, seen = Node(), set()
@@ -179,9 +177,7 @@ class MaelstromIT {
         scenario("own.py", "-w echo --node-count 1 --time-limit 2");
         assertSays(user.omerta(1, "run ~/s.yaml"), "has the further field \"also\"");
 
-        user.write(
-                "own.py",
-                """
+        user.write("own.py", """
                 from node import Node
                 node, values = Node(), {}
                 @node.on
@@ -217,10 +213,7 @@ class MaelstromIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     print('got one', flush=True)  | workload.timeout=10 s | not a JSON object: got one | standard error
                     while True: pass              | workload.timeout=1 s  | n0                         | workload.timeout
                     pass                          | workload.interpreter=[no-such-python] | no-such-python | install
@@ -266,12 +259,7 @@ class MaelstromIT {
     @Test
     void aPartitionThatHoldsUpTheSetupIsNoLackOfAvailability() throws IOException {
         ids("return {'id': [node.id, body['msg_id']]}");
-        user.write(
-                "own.py",
-                user.read("own.py")
-                        .replace(
-                                "node.run()",
-                                """
+        user.write("own.py", user.read("own.py").replace("node.run()", """
                                 @node.on
                                 async def hello(body): return {}
                                 @node.on

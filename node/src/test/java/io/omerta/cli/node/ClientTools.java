@@ -8,6 +8,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.Languages;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -32,8 +33,8 @@ final class ClientTools {
         Path environment = Path.of("target/python").toAbsolutePath();
         Path requirements = PYTHON_SOURCE.resolve("requirements-test.txt");
         install(requirements, environment, () -> {
-            Guests.require(
-                    Guests.succeeds("python3", "-c", "import ensurepip, tomllib"), "this needs Python 3.11 with venv");
+            Languages.requirePython();
+            Guests.require(Guests.succeeds("python3", "-c", "import ensurepip"), "this needs Python's venv");
             run(environment, "python3", "-m", "venv", ".");
             return run(environment, environment.resolve("bin/pip"), "install", "--no-compile", "-r", requirements);
         });
@@ -90,7 +91,8 @@ final class ClientTools {
             Files.copy(Path.of("src/test", project, name), folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
         install(folder.resolve("package-lock.json"), folder, () -> {
-            Guests.program("npm", "npm");
+            Languages.requireNodeJs();
+            Guests.require(Guests.succeeds("npm", "--version"), "this needs npm");
             return run(folder, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
         });
         return folder;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** One clock for several processes, whose rate a test can change. It needs Linux and gcc, and no support from the programs. */
+/** One clock for several processes, whose rate a test can change. It needs Linux and GCC 16, and no support from the programs. */
 final class FastClock {
     /** The size of {@code struct pace} in {@code fastclock.c}. */
     private static final int PACE_BYTES = 3 * Long.BYTES;
@@ -39,6 +39,7 @@ final class FastClock {
         }
         Process gcc = new ProcessBuilder(
                         "gcc",
+                        "-std=c23",
                         "-O2",
                         "-Wall",
                         "-Werror",

@@ -18,7 +18,7 @@ class PageIT {
     void theScriptsAndTheirTestsPassAStrictTypeCheck() throws Exception {
         Path tools = ClientTools.pageTests();
         List<Object> command = new ArrayList<>(List.of(("--allowJs --checkJs --noEmit --strict"
-                        + " --noUnusedLocals --noUnusedParameters --noImplicitReturns --skipLibCheck --target es2022 --module preserve")
+                        + " --noUnusedLocals --noUnusedParameters --noImplicitReturns --skipLibCheck --target es2022 --module preserve --types node")
                 .split(" ")));
         command.add(0, ClientTools.tsc());
         Path page = Path.of("daemon/src/main/resources/io/omerta/node/page").toAbsolutePath();

@@ -4,7 +4,7 @@ import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.network.client.ClientsSchema;
@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs whose histories are checked. */
 class ClientsIT {
-    private static final String SCENARIO =
-            """
+    private static final String SCENARIO = """
             schema_version: 2
             replications: 2
             network: {preset: omerta, nodes: 6, loss: off}
@@ -36,8 +35,7 @@ class ClientsIT {
               command: [python3, model.py]
               clients: {type: register, until: 4 s}
             """;
-    private static final String FAULTS =
-            """
+    private static final String FAULTS = """
             faults=[{type: crash, at: 2 s, duration: 300 ms, nodes: [node_0, node_4]}, \
             {type: duplicate, at: 0 s, duration: 2 s, nodes: all, probability: 0.2}, \
             {type: pause, at: 1 s, duration: 2 s, nodes: [node_3]}, \
@@ -55,7 +53,7 @@ class ClientsIT {
 
     @BeforeAll
     static void needsPython() {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
     }
 
     private void model(String methods) throws IOException {
@@ -72,10 +70,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", textBlock = """
             register, cas: true => null => the history is linearizable => first at
             key-value, cas: true => null => the history is linearizable => (key
             set => [] => the set loses and invents no element => a final read lacks
@@ -229,8 +224,7 @@ class ClientsIT {
 
     /** A set whose servers tell each other of an element once, after a lag. It tolerates any delay, but no loss. */
     private void gossip(double lagSeconds) throws IOException {
-        model(
-                """
+        model("""
                 messages = ("tell",)
                 def start(self): self.all = []
                 def receive(self, sender, type, body):
@@ -238,8 +232,7 @@ class ClientsIT {
                     if type == "request": self.reply(body, self.all)
                     for peer in range(3):
                         if type == "request" and peer != self.id: self.after(%s, self.send, peer, "tell", body)
-                """
-                        .formatted(lagSeconds));
+                """.formatted(lagSeconds));
     }
 
     @ParameterizedTest
@@ -275,8 +268,7 @@ class ClientsIT {
             delimiterString = " => ",
             value = {"[] => 6 operations", "[{type: delay-message, delay: 1 ms, duration: 1 s}] => 2 operations"})
     void minimisingAddsDelaysOnlyToAFailureThatHasSome(String faults, String size) throws IOException {
-        model(
-                """
+        model("""
                 messages = ("note",)
                 def start(self): self.count, self.usual = 0, 99
                 def receive(self, sender, type, body):
@@ -306,11 +298,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             self.send(sender, "reply", 7) => 3 => the body of a reply has the request's "id"
             self.send(sender, "reply", {"id": body["id"], "vaule": 1}) => 3 => optionally "value"
             self.send(sender, "reply", {"id": body["id"], "outcome": "no"}) => 3 => must be ok, failed or unknown
@@ -325,11 +313,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             self.result(self.call("write", [2**80])); self.result(self.call("read"), [2**80]) => 0 => the history is linearizable
             self.result(self.call("write", 1)); self.result(self.call("read")) => 1 => 1.000 to 1.000 s  node_1: read() = null
             self.result(7) => 3 => node_1 recorded a result without a call
@@ -351,10 +335,7 @@ class ClientsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", textBlock = """
             network.nodes=3 => for three servers, set it to 6
             workload.clients={type: set} => such as until: 10 s
             workload.clients.keys=5 => choose the type key-value

@@ -3,7 +3,7 @@ package io.omerta.cli.scenario;
 import static io.omerta.cli.scenario.Workspace.assertShown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class EtcdRaftIT {
 
     @BeforeAll
     static void build() throws Exception {
-        Guests.require(Guests.succeeds("go", "version"), "this needs Go 1.23 or later (package golang-go)");
+        Languages.requireGo();
         assertEquals("", tool("gofmt", "-l", "."));
         tool("go", "build", "-buildvcs=false", "-o", folder.toString());
         tool("go", "vet");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import io.omerta.scenarios.load.ScenarioDraft;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,8 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code omerta hunt} with its default options against programs. */
 class HuntedProgramsIT {
-    private static final String REGISTER =
-            """
+    private static final String REGISTER = """
             schema_version: 2
             replications: 1
             network: {preset: omerta, nodes: 6, loss: off}
@@ -41,7 +41,7 @@ class HuntedProgramsIT {
 
     @BeforeAll
     static void needsPython() {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
     }
 
     private void writeRegister() throws IOException {
@@ -52,20 +52,15 @@ class HuntedProgramsIT {
     }
 
     private void writeModel(String methods) throws IOException {
-        user.write(
-                "model.py",
-                """
+        user.write("model.py", """
                 import subprocess, sys, time
                 from omerta import sim
                 class Model(sim.Node):
                     checks = {"fine": "all is well"}
                 %s
                 sim.serve(Model)
-                """
-                        .formatted(methods.indent(4)));
-        user.write(
-                "s.yaml",
-                """
+                """.formatted(methods.indent(4)));
+        user.write("s.yaml", """
                 schema_version: 2
                 duration: 1 s
                 network: {preset: omerta, nodes: 2, loss: off}
@@ -112,8 +107,7 @@ class HuntedProgramsIT {
 
     @Test
     void aCheckAtTheEndThatRunsOutOfTimeIsNoFinding() throws IOException {
-        writeModel(
-                """
+        writeModel("""
                 def start(self):
                     self.disk["starts"] = self.disk.get("starts", 0) + 1
                 def end(self):
@@ -128,8 +122,7 @@ class HuntedProgramsIT {
 
     @Test
     void aWarningOfTheModelIsShownThoughNothingIsViolated() throws IOException {
-        writeModel(
-                """
+        writeModel("""
                 def start(self):
                     if self.now > 0:
                         breakpoint()
@@ -144,8 +137,7 @@ class HuntedProgramsIT {
     @Test
     void theBudgetCountsChildProcessesThatHaveEnded() throws IOException {
         Guests.require(System.getProperty("os.name").equals("Linux"), "only Linux tells the time of ended children");
-        writeModel(
-                """
+        writeModel("""
                 def end(self):
                     if self.id == 0:
                         subprocess.run([sys.executable, "-c", "import time\\nwhile time.process_time() < 0.5: pass"])

@@ -15,7 +15,7 @@ import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.TextContent;
 import io.omerta.cli.process.ThisProgram;
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.network.plan.Flaw;
@@ -42,11 +42,9 @@ class OwnProtocolAttacksIT {
             "{\"type\": \"crash\", \"at\": \"530 ms\", \"duration\": \"1 s\", \"nodes\": [\"node_7\"]}";
     private static final String IDLE =
             "{\"type\": \"pause\", \"at\": \"1900 ms\", \"duration\": \"1 ms\", \"nodes\": [\"node_0\"]}";
-    private static final String RESTART =
-            """
+    private static final String RESTART = """
                 {"type": "crash", "at": "1244 ms", "duration": "1 ms", "nodes": ["node_1"]}, {"type": "seed", "value": 408511608}""";
-    private static final String DUPLICATE =
-            """
+    private static final String DUPLICATE = """
                 {"type": "duplicate", "at": "0 s", "nodes": "all", "probability": 1}""";
     private static final String SMALL = "~/hasty.yaml --set workload.sessions=1 ";
 
@@ -96,9 +94,7 @@ class OwnProtocolAttacksIT {
 
     @Test
     void aSavedLieThatNoLongerAppliesIsInconclusive() throws IOException {
-        user.write(
-                "plan.json",
-                """
+        user.write("plan.json", """
             [{"type": "withhold", "nodes": ["node_19"], "messages": ["COMMIT"], "to_half": true}]""");
         redteam(1, SMALL + "--plan ~/plan.json --save ~/attacks/a.yaml", "adversary.controls=[node_19]");
         user.write("attacks/a.yaml", user.read("attacks/a.yaml").replace("node_19", "node_0"));
@@ -151,7 +147,7 @@ class OwnProtocolAttacksIT {
     }
 
     private void writeProgram() throws IOException {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
         new NewProject("quorum").writePython(user.folder());
         user.write(
                 "scenario.yaml",
@@ -276,9 +272,7 @@ class OwnProtocolAttacksIT {
     void aChallengeRunsAChangedProtocolFile() throws IOException {
         Flaw.Patch patch = Flaw.PAUSE.patch().orElseThrow();
         user.write("mine.omt", ShippedTransactions.METERING.source().text().replace(patch.text(), patch.other()));
-        user.write(
-                "plan.json",
-                """
+        user.write("plan.json", """
             [{"type": "rent", "at": "0 s", "name": "a", "by": "thief", "to": "node_1", "amount": "3 cr", "grace": true},
              {"type": "withhold", "at": "7 min", "lock": "a"}]""");
 
@@ -290,10 +284,7 @@ class OwnProtocolAttacksIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         ~/hasty.yaml --set adversary.faults=none | can do nothing
         ~/hasty.omt | name the scenario file
         ~/hasty.yaml --flaw pause | need a challenge

@@ -4,7 +4,7 @@ import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,22 +29,18 @@ class PythonFaultsIT {
 
     @BeforeAll
     static void needsPython() {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
     }
 
     private void model(String methods) throws IOException {
-        user.write(
-                "s.yaml",
-                """
+        user.write("s.yaml", """
                 schema_version: 2
                 replications: 1
                 duration: 5 s
                 network: {preset: omerta, nodes: 2, loss: off}
                 workload: {type: program, command: [python3, model.py], files: []}
                 """);
-        user.write(
-                "model.py",
-                """
+        user.write("model.py", """
                 print("a banner", end="", flush=True)
                 from omerta import sim
                 class Peer(sim.Node):
@@ -54,8 +50,7 @@ class PythonFaultsIT {
                         self.check("right", True)
                 %s
                 sim.serve(Peer)
-                """
-                        .formatted(methods.indent(4)));
+                """.formatted(methods.indent(4)));
     }
 
     private String printed() throws IOException {
@@ -73,8 +68,7 @@ class PythonFaultsIT {
                 "tear; [1, 2] [[1], sim.TORN] ['a', 'log']"
             })
     void storageKeepsCopiesAndOnlyAFlushMakesThemSafe(String rule, String left) throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     if self.now > 0:
                         print(self.storage.read("a"), self.storage.records("log"), self.storage.keys())
@@ -106,8 +100,7 @@ class PythonFaultsIT {
             quoteCharacter = '`',
             value = {"pass | 1", "self.disk['log'].append(0) | 1", "self.disk['log'] = self.log | 2"})
     void onlyAnAssignmentChangesWhatSurvivesACrash(String store, int status) throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     self.storage = self.monotonic = self.liar = "a model's own"
                     self.disk["any"] = [{"a"}, b"b"]
@@ -116,8 +109,7 @@ class PythonFaultsIT {
                     self.log.append(self.now)
                     %s
                     self.check("right", len(self.log) == 1 + (self.now > 0))
-                """
-                        .formatted(store));
+                """.formatted(store));
         assertSays(
                 user.omerta(status, "run ~/s.yaml", "faults=[{type: disk, at: 0 s, nodes: all}, " + CRASH + "]"),
                 (status == 1 ? "violated      " : "held          ") + "all is right",
@@ -127,8 +119,7 @@ class PythonFaultsIT {
 
     @Test
     void whatFollowsABlockingFlushWaitsForIt() throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     if self.id == 0 and self.now == 0:
                         self.after(0.001, self.store)
@@ -154,8 +145,7 @@ class PythonFaultsIT {
 
     @Test
     void aModelKeepsItsOwnMethodsAndItsGraphOnDisk() throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     block = ()
                     for _ in range(100):
@@ -174,8 +164,7 @@ class PythonFaultsIT {
 
     @Test
     void atTheEndTheMonotonicClockStillCountsFromTheRestart() throws IOException {
-        model(
-                """
+        model("""
                 def end(self):
                     print(self.true_time - self.monotonic)
                     self.check("right", True)
@@ -186,8 +175,7 @@ class PythonFaultsIT {
 
     @Test
     void theWallClockJumpsBackAndGoesOnWhileTheOthersDoNot() throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     if self.id == 0:
                         print(self.true_time, self.monotonic, self.now)
@@ -201,8 +189,7 @@ class PythonFaultsIT {
     @ParameterizedTest
     @CsvSource({"disconnected, 0", "unused, 1"})
     void aSenderThatResendsAfterABrokenConnectionLeavesNoGap(String method, int status) throws IOException {
-        model(
-                """
+        model("""
                 sent = 0
                 def start(self):
                     if self.id == 0:
@@ -217,8 +204,7 @@ class PythonFaultsIT {
                     last = self.disk.get("last", 0)
                     self.check("right", number <= last + 1)
                     self.disk["last"] = max(last, number)
-                """
-                        .formatted(method));
+                """.formatted(method));
         user.omerta(status, "run ~/s.yaml", "network.transport=reliable", "faults=[" + CRASH + "]");
         if (status == 0) {
             assertSays(printed(), "reset | refused");
@@ -227,8 +213,7 @@ class PythonFaultsIT {
 
     @Test
     void controlledNodesLieInRunsHuntsAndPlans() throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     self.send(1 - self.id, "m", {"n": 10**5000})
                 def receive(self, sender, type, body):
@@ -264,8 +249,7 @@ class PythonFaultsIT {
 
     @Test
     void aBreakpointIsSkippedInARunAndWorksOnSavedEvents() throws Exception {
-        model(
-                """
+        model("""
                 def start(self):
                     self.after(1 + self.id, self.inspect, 4711)
                 def inspect(self, secret):
@@ -295,8 +279,7 @@ class PythonFaultsIT {
 
     @Test
     void aTimerLoopIsNamedAfterItsCallback() throws IOException {
-        model(
-                """
+        model("""
                 def start(self):
                     self.spin()
                 def spin(self):

@@ -5,7 +5,7 @@ import static io.omerta.cli.scenario.Workspace.assertShown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import io.omerta.reports.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Models written with {@code omerta.sim}. */
 class PythonModelIT {
     private static final String PAGE = "python-models.md";
-    private static final String WORLD =
-            """
+    private static final String WORLD = """
             schema_version: 2
             replications: 2
             duration: 8 s
@@ -49,7 +48,7 @@ class PythonModelIT {
 
     @BeforeAll
     static void needsPython() {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
     }
 
     @Test

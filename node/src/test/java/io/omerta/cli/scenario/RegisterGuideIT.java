@@ -5,7 +5,7 @@ import static io.omerta.cli.scenario.Workspace.assertShown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.cli.Omerta;
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class RegisterGuideIT {
 
     @Test
     void theTemplateDoesWhatItsGuideShows(@TempDir Path folder) throws Exception {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
         String java = ProcessHandle.current().info().command().orElseThrow();
         String classPath = System.getProperty("java.class.path");
         assertSays(

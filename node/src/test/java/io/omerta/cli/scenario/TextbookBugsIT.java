@@ -3,7 +3,7 @@ package io.omerta.cli.scenario;
 import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class TextbookBugsIT {
 
     @BeforeAll
     static void copy() throws IOException {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
         try (Stream<Path> files = Files.list(Path.of("examples/textbook-bugs"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.copy(file, folder.resolve(file.getFileName().toString()));

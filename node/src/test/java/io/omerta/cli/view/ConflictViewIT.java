@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
-import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Languages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The view of a violated history holds the operations that conflict and what explains them, and nothing of the others. */
 class ConflictViewIT {
     /** A server acknowledges a write without waiting for the other's copy. */
-    static final String COPIES =
-            """
+    static final String COPIES = """
             import io.omerta.sim.network.Network;
             import io.omerta.sim.network.client.*;
             import io.omerta.sim.network.workload.*;
@@ -82,9 +81,7 @@ class ConflictViewIT {
     private static JsonNode view(String name, String source, boolean flushes, int server, String faults)
             throws IOException {
         Files.writeString(folder.resolve("Copies.java"), source);
-        Path file = Files.writeString(
-                folder.resolve(name + ".yaml"),
-                """
+        Path file = Files.writeString(folder.resolve(name + ".yaml"), """
                 schema_version: 2
                 plugins: [Copies.java]
                 replications: 1
@@ -104,21 +101,16 @@ class ConflictViewIT {
                       - {id: 3, at: 8 s, client: 3, server: %d, op: read}
                       - {id: 4, at: 20 s, client: 2, server: 0, op: write, value: 8}
                 faults: [%s]
-                """
-                        .formatted(flushes, server, faults));
+                """.formatted(flushes, server, faults));
         return view(name, file);
     }
 
     private static JsonNode viewOfProgram(String name, String bug, String clients, String faults) throws IOException {
-        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+        Languages.requirePython();
         Files.writeString(
                 folder.resolve("quorum.py"),
                 Files.readString(Path.of("src/test/resources/io/omerta/cli/view/quorum.py")));
-        return view(
-                name,
-                Files.writeString(
-                        folder.resolve(name + ".yaml"),
-                        """
+        return view(name, Files.writeString(folder.resolve(name + ".yaml"), """
                         schema_version: 2
                         replications: 1
                         network: {preset: omerta, nodes: 6, loss: off}
@@ -129,8 +121,7 @@ class ConflictViewIT {
                           settings: {bug: %s}
                           clients: {type: register, timeout: 9 s, %s}
                         faults: [%s]
-                        """
-                                .formatted(bug, clients, faults)));
+                        """.formatted(bug, clients, faults)));
     }
 
     private static JsonNode view(String name, Path file) throws IOException {

@@ -36,7 +36,8 @@ final class GoodputFigures {
     private int nextPort = 7_000;
 
     private GoodputFigures(Namespace a, Namespace b, Path program) throws IOException {
-        a.sh("cc -O2 -o '" + program + "' node/src/test/c/link.c; echo 1 >/proc/sys/net/ipv4/tcp_no_metrics_save");
+        a.sh("gcc -std=c23 -O2 -o '" + program
+                + "' node/src/test/c/link.c; echo 1 >/proc/sys/net/ipv4/tcp_no_metrics_save");
         emulator = a.start(List.of(program.toString(), "" + KINDS.size()));
         ask(emulator, "get 0"); // the devices exist once it answers
         for (int link = 0; link < KINDS.size(); link++) {

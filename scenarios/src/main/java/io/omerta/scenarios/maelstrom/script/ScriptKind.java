@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class ScriptKind implements RuntimeKind {
     public static final ScriptKind PYTHON = new ScriptKind(
             "python",
-            "Python 3.9",
+            "Python 3.15",
             "python3",
             ".*\\.py",
             "python[0-9.]*",
@@ -37,7 +37,7 @@ public final class ScriptKind implements RuntimeKind {
 
     public static final ScriptKind JAVASCRIPT = new ScriptKind(
             "javascript",
-            "Node.js 18",
+            "Node.js 26",
             "node",
             ".*\\.[cm]?js",
             "node(js)?",

@@ -18,7 +18,7 @@ import java.util.Objects;
  *
  * @param resources their folder, relative to the owner's package
  * @param files the interpreter runs the first, with the program and its arguments
- * @param oldestVersion of the interpreter, such as "Python 3.9"
+ * @param oldestVersion of the interpreter, such as "Python 3.15"
  */
 public record Shim(Class<?> owner, String resources, List<String> files, String oldestVersion) {
     /** Fixes the order of sets of strings, local times, and the order in which reads of files end. */

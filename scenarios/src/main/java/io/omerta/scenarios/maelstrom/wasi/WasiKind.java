@@ -23,7 +23,7 @@ public final class WasiKind implements RuntimeKind {
             WasiKind.class,
             "shim",
             List.of("host.cjs", "instances.cjs", "system.cjs", "files.cjs", "getpid.cjs", "wire.cjs"),
-            "Node.js 18");
+            "Node.js 26");
 
     @Override
     public String name() {

@@ -9,7 +9,6 @@ import io.omerta.scenarios.maelstrom.runtime.NodeFailure.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +38,8 @@ class JavaScriptShimIT {
                 "process.stdin.setEncoding('utf8').on('data', (text) => fs.writeSync(1, text))",
                 "(async () => { for await (const data of process.stdin) process.stdout.write(data) })()",
                 "process.stdin.on('readable', () => fs.writeFileSync('/dev/stdout', process.stdin.read()))",
+                "process.stdin.on('data', (data) => fs.writevSync(1, [data.subarray(0, 1), data.subarray(1)]))",
+                "process.stdin.on('data', (data) => fs.writev(1, [data], () => {}))",
                 "fs.createReadStream(null, {fd: 0}).pipe(process.stdout)",
                 "for (const byte = Buffer.alloc(1); fs.readSync(0, byte); ) fs.writeSync(1, byte)"
             })
@@ -50,10 +51,7 @@ class JavaScriptShimIT {
     void anEsModuleImportsAndAwaitsAtItsTopLevel() throws Exception {
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
         Files.writeString(folder.resolve("late.js"), "export { setTimeout as sleep } from 'node:timers/promises'");
-        assertEquals(
-                List.of("0 a", "150 b", "300 ü"),
-                scripts.run(
-                        """
+        assertEquals(List.of("0 a", "150 b", "300 ü"), scripts.run("""
                 import { stdin, stdout } from 'node:process';
                 import { createInterface } from 'node:readline/promises';
                 const { sleep } = await import('./late.js');
@@ -76,9 +74,7 @@ class JavaScriptShimIT {
                         "60 iterated",
                         "90 refreshed",
                         "100 interval"),
-                scripts.run(
-                        IMPORTS
-                                + """
+                scripts.run(IMPORTS + """
                         const promises = require('timers/promises');
                         setImmediate(log, 'immediate'); Promise.resolve('promise').then(log); process.nextTick(log, 'tick');
                         setTimeout(() => { log('first'); Promise.resolve('its promise').then(log); late.refresh(); }, 20);
@@ -92,12 +88,48 @@ class JavaScriptShimIT {
     }
 
     @Test
-    void aTimerKeepsTheContextInWhichItWasSet() throws Exception {
+    void aTimerEndsWithTheBlockThatUsesIt() throws Exception {
+        assertEquals(List.of("9 kept"), scripts.run(IMPORTS + """
+                { using timer = setTimeout(log, 5, 'disposed'), immediate = setImmediate(log, 'disposed'); }
+                setTimeout(log, 9, 'kept')"""));
+    }
+
+    @Test
+    void temporalAndDateFormatsShowVirtualTime() throws Exception {
         assertEquals(
-                List.of("5 request"),
-                scripts.run(
-                        IMPORTS
-                                + """
+                List.of(
+                        "500 1700000000500 7 2023-11-15 22:13:20.5 2023-11-14T22:13:20.5",
+                        "500 11/14/2023 2023 1/1/1970"),
+                scripts.run(IMPORTS + """
+                setTimeout(() => {
+                  const now = Temporal.Now, format = new Intl.DateTimeFormat('en-US'), tenths = { fractionalSecondDigits: 1 };
+                  log('%d %d %s %s %s', now.instant().epochMilliseconds, now.zonedDateTimeISO('Asia/Tokyo').hour,
+                    now.plainDateISO('Asia/Tokyo').toString(), now.plainTimeISO().toString(tenths), now.plainDateTimeISO().toString(tenths));
+                  log(format.format(), format.formatToParts().at(-1).value, format.format(0));
+                }, 500)"""));
+    }
+
+    @Test
+    void aDatabaseInMemoryWorks() throws Exception {
+        assertEquals(List.of("0 1"), scripts.run(IMPORTS + """
+                log(new (require('node:sqlite').DatabaseSync)(':memory:').prepare('select 1 as one').get().one)"""));
+    }
+
+    @Test
+    void anErrorThatACaptureCallbackTakesDoesNotEndTheNode() throws Exception {
+        String thrown = "; setTimeout(() => { throw 'caught' }, 5)";
+        assertEquals(
+                List.of("5 caught"),
+                scripts.run(IMPORTS + "process.setUncaughtExceptionCaptureCallback((e) => log(e))" + thrown));
+        scripts.assertFails(
+                "process.addUncaughtExceptionCaptureCallback(() => false)" + thrown,
+                Kind.EXITED,
+                "exited with status 1");
+    }
+
+    @Test
+    void aTimerKeepsTheContextInWhichItWasSet() throws Exception {
+        assertEquals(List.of("5 request"), scripts.run(IMPORTS + """
                 const local = new (require('async_hooks').AsyncLocalStorage)();
                 local.run('request', () => setTimeout(() => log(structuredClone(local.getStore())), 5))"""));
     }
@@ -121,10 +153,7 @@ class JavaScriptShimIT {
     @Test
     void allClocksShowVirtualTime() throws Exception {
         assertEquals(
-                List.of("500 1700000000500 2023-11-14T22:13:20.500Z true 500 500 true 0"),
-                scripts.run(
-                        IMPORTS
-                                + """
+                List.of("500 1700000000500 2023-11-14T22:13:20.500Z true 500 500 true 0"), scripts.run(IMPORTS + """
                         setTimeout(() => log('%d %s %s %d %d %s %d', Date.now(), new Date().toISOString(), new Date(0) instanceof Date,
                           Math.floor(require('perf_hooks').performance.now()), Math.floor(process.hrtime()[1] / 1e6),
                           process.hrtime.bigint() < process.hrtime.bigint(), new (class extends Date {})(0).getHours()), 500)"""));
@@ -145,21 +174,15 @@ class JavaScriptShimIT {
 
     @Test
     void randomnessAndTheProcessIdFollowTheSeed() throws Exception {
-        scripts.assertFollowsSeed(
-                IMPORTS
-                        + """
+        scripts.assertFollowsSeed(IMPORTS + """
                 const c = require('crypto');
                 [Math.random(), c.randomUUID(), c.randomBytes(8), c.randomInt(1e9), c.randomFillSync(Buffer.alloc(8)), process.pid,
-                  c.getRandomValues(new Uint32Array(2)), (globalThis.crypto ?? c.webcrypto).randomUUID()].forEach((value) => log(value));
+                  c.getRandomValues(new Uint32Array(2)), globalThis.crypto.randomUUID()].forEach((value) => log(value));
                 c.randomBytes(8, log)""");
     }
 
     @Test
     void aTimeOrderedUuidFollowsTheVirtualClockAndTheSeed() throws Exception {
-        Assumptions.assumeTrue(
-                scripts.run(IMPORTS + "log('randomUUIDv7' in require('crypto'))")
-                        .equals(List.of("0 true")),
-                "this needs a Node.js with crypto.randomUUIDv7");
         String source = IMPORTS + "log(require('crypto').randomUUIDv7())";
         scripts.assertFollowsSeed(source);
         String id = scripts.run(source).get(0);
@@ -169,22 +192,14 @@ class JavaScriptShimIT {
     @Test
     void aNodeSeesItsArgumentsAndOwnModulesAndNothingOfTheNodeBefore() throws Exception {
         Files.writeString(folder.resolve("state.js"), "module.exports = []");
-        assertEquals(
-                List.of("0 true [ 'x' ] [] undefined undefined undefined"),
-                scripts.run(
-                        IMPORTS
-                                + """
+        assertEquals(List.of("0 true [ 'x' ] [] undefined undefined undefined"), scripts.run(IMPORTS + """
                 log(require.main === module, process.argv.slice(2), require('./state'), fs.mark, globalThis.mark, process.env.MARK);
                 require('./state').push(1); fs.mark = globalThis.mark = process.env.MARK = 1"""));
     }
 
     @Test
     void timeStandsWhileAFileIsReadAndALogFileGoesToStandardError() throws Exception {
-        assertEquals(
-                List.of("0 const"),
-                scripts.run(
-                        IMPORTS
-                                + """
+        assertEquals(List.of("0 const"), scripts.run(IMPORTS + """
                 fs.promises.readFile(__filename, 'utf8').then((text) => log(text.slice(0, 5)));
                 fs.appendFileSync('n.log', 'a'); fs.createWriteStream('n.log').write('b'); console.error('c')"""));
         assertEquals("abc\n", scripts.errors);
@@ -192,16 +207,17 @@ class JavaScriptShimIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             require('child_process').execSync('true')              | starts a process at node.js:2, which cannot be simulated; do
             new (require('worker_threads').Worker)(__filename)     | starts a worker thread
             require('dgram').createSocket('udp4')                  | uses the network
             require('crypto').pbkdf2('a', 'b', 1, 8, 'sha1', log)  | starts work that runs in real time (PBKDF2REQUEST)
             fs.existsSync('state'); fs.writeFileSync('state', '')  | keeps state in the file state
+            new (require('node:sqlite').DatabaseSync)('state')     | keeps state in the file state
+            require('node:ffi').dlopen('libm.so.6')                | calls C through node:ffi
+            process.execve('/bin/true')                            | starts a process
+            Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5) | calls Atomics.waitAsync
+            fs.mkdtempDisposableSync('state')                      | changes files
             fs.mkdirSync('state')                                  | changes files
             fs.openSync('/dev/urandom')                            | opens /dev/urandom directly
             """)

@@ -40,6 +40,7 @@ class PythonShimIT {
                 "for line in io.TextIOWrapper(sys.stdin.buffer): print(line, end='')",
                 "import fileinput\nfor line in fileinput.input('-'): print(line, end='')",
                 "while True: os.write(1, os.read(0, 1))",
+                "data = bytearray(3)\nwhile size := os.readinto(0, data): os.write(1, data[:size])",
                 "out = os.fdopen(sys.stdout.fileno(), 'w', 1)\nfor line in open('/dev/stdin'): out.write(line)",
                 "while select.select([sys.stdin], [], [])[0]: print(input())",
                 "p = select.poll(); p.register(0, select.POLLIN)\nwhile True: p.poll(30) and print(input())",
@@ -99,9 +100,7 @@ class PythonShimIT {
                         "500 1700000000.5 0.5 0.5 True",
                         "500 2023-11-14 22:13:20.5 22:13 22 2023-11-14 True",
                         "500 1700000000.5"),
-                scripts.run(
-                        IMPORTS
-                                + """
+                scripts.run(IMPORTS + """
                         import logging
                         class Keeper: clock = time.time
                         time.sleep(0.5)
@@ -114,17 +113,13 @@ class PythonShimIT {
 
     @Test
     void datesAndTimeOrderedUuidsFollowTheVirtualClock() throws Exception {
-        assertEquals(
-                List.of("0 2023-11-14 2023-11-14 True True True", "0 1700000000000"),
-                scripts.run(
-                        IMPORTS
-                                + """
+        assertEquals(List.of("0 2023-11-14 2023-11-14 True True True", "0 1700000000000"), scripts.run(IMPORTS + """
                         import pickle
                         from datetime import date
                         now = datetime.datetime.today()
                         print(date.today(), now.date(), isinstance(now, date), issubclass(datetime.datetime, date),
                               pickle.loads(pickle.dumps([now.date(), date.today()])) == [date(2023, 11, 14)] * 2)
-                        print(uuid.uuid7().time if hasattr(uuid, 'uuid7') else time.time_ns() // 10**6)
+                        print(uuid.uuid7().time)
                         time.sleep(9)"""));
     }
 
@@ -145,11 +140,7 @@ class PythonShimIT {
 
     @Test
     void sleepsThatShareAStepAreAllCountedAndInputStillArrivesAtItsTime() throws Exception {
-        assertEquals(
-                List.of("100 100"),
-                scripts.run(
-                        IMPORTS
-                                + """
+        assertEquals(List.of("100 100"), scripts.run(IMPORTS + """
                 input()
                 ticks = 0
                 while not select.select([0], [], [], 0.001)[0]: ticks += 1
@@ -158,9 +149,7 @@ class PythonShimIT {
 
     @Test
     void randomnessTheProcessIdAndTheOrderOfThreadsFollowTheSeed() throws Exception {
-        scripts.assertFollowsSeed(
-                IMPORTS
-                        + """
+        scripts.assertFollowsSeed(IMPORTS + """
                 import secrets
                 order, go = [], threading.Event()
                 for i in range(20): threading.Thread(target=lambda i=i: (go.wait(), order.append(i))).start()
@@ -172,9 +161,7 @@ class PythonShimIT {
 
     @Test
     void poolsQueuesConditionsAndBarriersFollowTheSeed() throws Exception {
-        scripts.assertFollowsSeed(
-                IMPORTS
-                        + """
+        scripts.assertFollowsSeed(IMPORTS + """
                 from concurrent.futures import *
                 order, jobs, changed, barrier = [], queue.Queue(2), threading.Condition(), threading.Barrier(3)
                 def work(number):
@@ -191,9 +178,7 @@ class PythonShimIT {
     @ParameterizedTest
     @ValueSource(strings = {"Lock", "RLock", "Semaphore"})
     void aLoopThatTakesALockAgainAtOnceStarvesNobody(String kind) throws Exception {
-        List<String> lines = scripts.run(
-                IMPORTS + "lock = threading." + kind + "()\n"
-                        + """
+        List<String> lines = scripts.run(IMPORTS + "lock = threading." + kind + "()\n" + """
                 def hold():
                     while True:
                         with lock: time.sleep(0.01)
@@ -207,17 +192,13 @@ class PythonShimIT {
     void aTaskThatSpinsDoesNotSlowTheHandlingOfInput() throws Exception {
         assertEquals(
                 Scripts.ECHOED,
-                scripts
-                        .run(
-                                IMPORTS
-                                        + """
+                scripts.run(IMPORTS + """
                 async def spin():
                     while True: await asyncio.sleep(0)
                 async def main():
                     task = asyncio.create_task(spin())
                     while True: print(await asyncio.to_thread(input))
-                asyncio.run(main())""")
-                        .stream()
+                asyncio.run(main())""").stream()
                         .map(line -> line.replace("101 ", "100 "))
                         .toList());
     }
@@ -230,9 +211,7 @@ class PythonShimIT {
 
     @Test
     void aCollectionWhileAThreadWaitsDoesNotEndItsWait() throws Exception {
-        List<String> lines = scripts.run(
-                IMPORTS
-                        + """
+        List<String> lines = scripts.run(IMPORTS + """
                 import gc
                 lock = threading.Lock(); lock.acquire()
                 threading.Timer(0.25, lock.release).start()
@@ -257,8 +236,7 @@ class PythonShimIT {
 
     @Test
     void setsOfStringsAndOfTasksHaveTheSameOrderInEachProcess() throws Exception {
-        String source = IMPORTS
-                + """
+        String source = IMPORTS + """
                 async def same(value): return value
                 async def main():
                     print([await each for each in asyncio.as_completed([same(i) for i in range(40)])])
@@ -270,12 +248,42 @@ class PythonShimIT {
     }
 
     @Test
+    void aSetOfEagerTasksIsNotOrderedByAddresses() throws Exception {
+        assertEquals(List.of("0 [0, 1, 2, 3, 4, 5, 6, 7, 8]"), scripts.run(IMPORTS + """
+                async def same(value): await asyncio.sleep(0); return value
+                async def main():
+                    asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
+                    done, _ = await asyncio.wait([asyncio.create_task(same(i)) for i in range(9)])
+                    print([task.result() for task in done])
+                    await asyncio.sleep(9)
+                asyncio.run(main())"""));
+    }
+
+    @Test
+    void aThreadRunsInTheContextThatItIsGiven() throws Exception {
+        assertEquals(List.of("0 request", "0 none"), scripts.run(IMPORTS + """
+                import contextvars
+                name = contextvars.ContextVar('name', default='none'); name.set('request')
+                for context in (contextvars.copy_context(), None):
+                    threading.Thread(target=lambda: print(name.get()), context=context).start()
+                time.sleep(9)"""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"lazy import slow\ndef use(): print(slow.value)", "def use(): import slow; print(slow.value)"})
+    void threadsWaitForAModuleThatAnotherIsLoading(String source) throws Exception {
+        Files.writeString(folder.resolve("slow.py"), "import time; time.sleep(0.25); value = 1");
+        assertEquals(
+                List.of("250 1", "250 1", "250 1"),
+                scripts.run(
+                        IMPORTS + source + "\nfor _ in range(3): threading.Thread(target=use).start()\ntime.sleep(9)"));
+    }
+
+    @Test
     void aNodeSeesItsArgumentsAndOwnModulesAndNothingOfTheNodeBefore() throws Exception {
         Files.writeString(folder.resolve("queue.py"), "seen = []");
-        assertEquals(
-                List.of("0 __main__ ['x'] [] False"),
-                scripts.run(
-                        """
+        assertEquals(List.of("0 __main__ ['x'] [] False"), scripts.run("""
                 import json, queue, sys, time
                 print(__name__, sys.argv[1:], queue.seen, hasattr(json, 'mark'))
                 queue.seen.append(1); json.mark = 1; time.sleep(9)"""));
@@ -290,13 +298,14 @@ class PythonShimIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             import subprocess; subprocess.run(['true'])               | starts a process at node.py:2, which cannot be simulated; do
             import multiprocessing; multiprocessing.Process().start() | starts a process
+            from concurrent import interpreters; interpreters.create() | starts another interpreter
+            import concurrent.futures as f; f.InterpreterPoolExecutor().submit(int).result() | starts another interpreter
+            import concurrent.futures as f; f.ProcessPoolExecutor().submit(int).result() | starts a process
+            import _thread; _thread.start_joinable_thread(int)        | calls _thread.start_joinable_thread
+            os.timerfd_create(time.CLOCK_MONOTONIC)                   | sets a timer of the system
             import socket; socket.socket()                            | uses the network
             import signal; signal.alarm(1)                            | sets a timer that sends a signal
             os.path.exists('state'); open('state', 'a')               | keeps state in the file state

@@ -22,12 +22,9 @@ class ScriptRuntimeIT {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-            no-such-python | needs "no-such-python", which cannot be started: No such file or directory; install Python 3.9 or newer
-            false          | cannot be loaded by its interpreter; install Python 3.9 or newer, or name one with workload.interpreter
+    @CsvSource(delimiter = '|', textBlock = """
+            no-such-python | needs "no-such-python", which cannot be started: No such file or directory; install Python 3.15 or newer
+            false          | cannot be loaded by its interpreter; install Python 3.15 or newer, or name one with workload.interpreter
             """)
     void aMissingOrWrongInterpreterIsNamed(String interpreter, String message) throws Exception {
         NodeProgram program = new NodeProgram(folder.resolve("a.py"), List.of(), folder, List.of(interpreter), 1);
@@ -51,10 +48,7 @@ class ScriptRuntimeIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             python     | while True: print(input())
             javascript | process.stdin.pipe(process.stdout)
             """)

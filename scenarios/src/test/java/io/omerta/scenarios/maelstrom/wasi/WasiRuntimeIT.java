@@ -147,10 +147,7 @@ final class WasiRuntimeIT {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             panic        | EXITED      | exited with status 2
             unlock       | EXITED      | exited with status 2: fatal error: sync: unlock of unlocked mutex
             deadlock     | EXITED      | is in a deadlock
@@ -245,7 +242,7 @@ final class WasiRuntimeIT {
     void withoutNodeJsTheMessageSaysWhatToInstall() {
         interpreter = folder.resolve("node").toString();
 
-        assertTrue(assertFails(Kind.CANNOT_START, "needs ", "exit").contains("install Node.js 18 or newer"));
+        assertTrue(assertFails(Kind.CANNOT_START, "needs ", "exit").contains("install Node.js 26 or newer"));
     }
 
     private String assertFails(Kind kind, String start, String... arguments) {
@@ -296,7 +293,7 @@ final class WasiRuntimeIT {
             assertEquals(0, process.waitFor(), output);
             return output;
         } catch (IOException missing) {
-            return abort("this needs Node.js, and Go 1.21 or later");
+            return abort("this needs Node.js 26 and Go 1.27, or later");
         }
     }
 }

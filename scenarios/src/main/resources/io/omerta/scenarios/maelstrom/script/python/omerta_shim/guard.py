@@ -4,6 +4,7 @@ import _interpreters
 import _posixsubprocess
 import builtins
 import io
+import multiprocessing.util
 import os
 import sys
 from collections.abc import Callable
@@ -93,6 +94,8 @@ def start() -> None:
     replace(os, statx=partial(_examine, getattr(os, "statx", os.stat)))
     replace(os, listdir=partial(_list, os.listdir), scandir=partial(_list, os.scandir))
     replace(_posixsubprocess, fork_exec=refusal(*_PROCESS))
-    replace(BaseProcess, start=refusal(*_PROCESS))  # or the files of its fork server would get the blame
+    # Without these two, the files of multiprocessing's fork server would get the blame.
+    replace(BaseProcess, start=refusal(*_PROCESS))
+    replace(multiprocessing.util, _has_writeable_tempdir=lambda: False)
     replace(_interpreters, create=refusal("starts another interpreter", "use threads or asyncio"))
     sys.addaudithook(_audit)
