@@ -63,7 +63,7 @@ public record Shim(Class<?> owner, String resources, List<String> files, String 
             return new Host(builder, Files.createTempFile(folder, "host", ".log"), remedy, program.timeoutNanos());
         } catch (IOException e) {
             String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
-                    .replaceFirst("^error=\\d+, ", "");
+                    .replaceFirst("^Exec failed, error: \\d+ \\((.*)\\)\\s*$", "$1");
             throw new NodeFailure(
                     NodeFailure.Kind.CANNOT_START,
                     "needs \"" + command.get(0) + "\", which cannot be started: " + reason + "; " + remedy);
