@@ -95,9 +95,9 @@ class HostileInputTest {
     private long allocatedBytes(byte[] input) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         decoder.decode(input);
-        long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+        long before = threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
         decoder.decode(input);
-        return threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+        return threads.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
     }
 
     @Test

@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -104,8 +105,9 @@ public record Table(List<Row> rows, boolean decimalCommas) {
             if (rows.stream()
                     .allMatch(row -> row.fields().size() <= column
                             || row.fields().get(column).isEmpty())) {
-                rows.stream().filter(row -> row.fields().size() > column).forEach(row -> row.fields()
-                        .remove(column));
+                rows.stream()
+                        .filter(row -> row.fields().size() > column)
+                        .forEach(row -> row.fields().remove(column));
             }
         }
         return rows;
@@ -119,8 +121,8 @@ public record Table(List<Row> rows, boolean decimalCommas) {
             for (CsvRecord row : CsvReader.builder()
                     .fieldSeparator(separator)
                     .commentStrategy(CommentStrategy.SKIP)
-                    .allowExtraFields(true)
-                    .allowMissingFields(true)
+                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                     .trimWhitespacesAroundQuotes(true)
                     .build(CsvRecordHandler.of(limits -> limits.maxFields(MOST_FIELDS)), text)) {
                 last = row;
