@@ -9,7 +9,7 @@ from pathlib import Path
 
 root = Path(sys.argv[1])
 python = Path(sys.executable).resolve()
-library = sysconfig.get_path("stdlib")
+library = Path(sysconfig.get_path("stdlib")).resolve()
 unused = shutil.ignore_patterns(
     "site-packages",
     "test",
@@ -27,7 +27,6 @@ unused = shutil.ignore_patterns(
     "pygments",
     "setuptools",
     "_pytest",
-    "lib2to3",
     "tkinter",
     "pydoc_data",
     "*.pth",
@@ -37,7 +36,10 @@ unused = shutil.ignore_patterns(
 subprocess.run([sys.executable, "-E", "-c", "import distributed"], check=True)
 for source in (library, sysconfig.get_path("purelib")):
     shutil.copytree(source, f"{root}{library}", ignore=unused, dirs_exist_ok=True)
-linked = subprocess.run(["ldd", python, "/bin/sh", *root.rglob("*.so")], capture_output=True, text=True).stdout
+# The standard library's modules may name their libraries relative to themselves, so the originals are asked too.
+modules = [library / "lib-dynload" / copy.name for copy in root.rglob("lib-dynload/*.so")]
+programs = [python, "/bin/sh", *modules, *root.rglob("*.so")]
+linked = subprocess.run(["ldd", *programs], capture_output=True, text=True).stdout
 for file in {python, "/bin/sh", *re.findall(r"(/\S+) \(0x", linked)}:
     copy = Path(f"{root}{file}")
     copy.parent.mkdir(parents=True, exist_ok=True)
