@@ -24,7 +24,6 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
-          fetch-depth: 0 # earlier releases are built from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -37,6 +36,7 @@ jobs:
       - uses: actions/setup-go@v6
         with: {go-version: "1.27", cache: false}
       - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create -y -p "$RUNNER_TEMP/gcc" -c conda-forge gcc=16 && echo "$RUNNER_TEMP/gcc/bin" >>"$GITHUB_PATH"
       - name: Run every test once
         # It installs packages, and starts containers and VMs.
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --all ${{ matrix.shard }}/4

@@ -64,6 +64,8 @@ jobs:
         with: {node-version: 26}
       - uses: actions/setup-go@v6
         with: {go-version: "1.27", cache: false}
+      - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create -y -p "$RUNNER_TEMP/gcc" -c conda-forge gcc=16 && echo "$RUNNER_TEMP/gcc/bin" >>"$GITHUB_PATH"
       - name: Run the static checks and the integration tests
         # It installs packages and creates network namespaces.
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --only checks,integration ${{ matrix.shard }}/2

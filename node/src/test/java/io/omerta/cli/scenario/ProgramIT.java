@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The workload {@code program}, with shell scripts as programs. */
 class ProgramIT {
-    private static final String SCENARIO =
-            """
+    private static final String SCENARIO = """
             schema_version: 2
             replications: 1
             duration: 5 s
@@ -41,9 +40,7 @@ class ProgramIT {
     /** Writes a program that runs {@code action} at one kind of event. */
     private void program(String event, String action) throws IOException {
         user.write("m/s.yaml", SCENARIO);
-        user.write(
-                        "m/nodes",
-                        """
+        user.write("m/nodes", """
                 #!/bin/sh
                 echo $$ >> '%s/pids'
                 while read -r line; do case $line in
@@ -51,8 +48,7 @@ class ProgramIT {
                 *'"reset"'*) echo '[{"do":"declare","messages":["ping"],"metrics":{"x":"ms"}}]';;
                 *) echo '[]';;
                 esac; done
-                """
-                                .formatted(user.folder(), event, action))
+                """.formatted(user.folder(), event, action))
                 .toFile()
                 .setExecutable(true);
     }
@@ -72,11 +68,7 @@ class ProgramIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " => ",
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             echo hello; echo [] => 3 => line:  hello
             printf '[]\\n[]\\n' => 3 => more output follows
             echo '[{"do":"send","to":2,"type":"ping"}]' => 3 => must be a node from 0 to 1; this is 2
@@ -106,7 +98,11 @@ class ProgramIT {
         program("reset", "echo SyntaxError: line 3 >&2; exit 1");
         assertSays(user.omerta(3, "run ~/m/s.yaml"), "status 1: SyntaxError: line 3");
         assertSays(user.omerta(3, "run ~/m/s.yaml", "workload.command=[echo, hello]"), "line:  hello");
-        assertSays(user.omerta(3, "run ~/m/s.yaml", "workload.command=[pythno]"), "cannot start \"pythno\"", "PATH");
+        assertSays(
+                user.omerta(3, "run ~/m/s.yaml", "workload.command=[pythno]"),
+                "cannot start \"pythno\"",
+                "command: No such file or directory;",
+                "PATH");
         assertSays(user.omerta(3, "validate ~/m/s.yaml", "workload.command=[./other]"), "build it first");
         assertSays(user.omerta(3, "validate ~/m/s.yaml", "workload.files=[lib]"), "~/m/lib");
     }
@@ -230,8 +226,7 @@ class ProgramIT {
         user.write("m/more.txt", "2");
         user.write(
                 "m/s.yaml",
-                SCENARIO.replace("[./nodes]", "[./nodes], files: [../lib/], settings: {f: more.txt}")
-                        + """
+                SCENARIO.replace("[./nodes]", "[./nodes], files: [../lib/], settings: {f: more.txt}") + """
                 variants:
                   - {name: argument, set: {workload.command: [./nodes, more.txt]}}
                   - {name: whole, set: {workload: {type: program, command: [sh, nodes], files: [../lib]}}}

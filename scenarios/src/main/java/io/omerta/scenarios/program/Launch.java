@@ -50,8 +50,7 @@ public record Launch(
                             "PYTHONPATH", sources.toString(), (own, ours) -> own + File.pathSeparator + ours));
             return builder.start();
         } catch (IOException e) {
-            String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
-                    .replaceFirst("^error=\\d+, ", "");
+            String reason = StartFailure.reason(e);
             throw new InvalidInputException(
                     "cannot start \"" + command.get(0) + "\" of " + key + ".command: " + reason + "; " + remedy(), e);
         }

@@ -4,6 +4,7 @@ import io.omerta.scenarios.load.plugin.TemporaryFolder;
 import io.omerta.scenarios.maelstrom.runtime.NodeFailure;
 import io.omerta.scenarios.maelstrom.runtime.NodeProgram;
 import io.omerta.scenarios.maelstrom.runtime.NodeRuntime;
+import io.omerta.scenarios.program.StartFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -62,8 +63,7 @@ public record Shim(Class<?> owner, String resources, List<String> files, String 
             }
             return new Host(builder, Files.createTempFile(folder, "host", ".log"), remedy, program.timeoutNanos());
         } catch (IOException e) {
-            String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
-                    .replaceFirst("^Exec failed, error: \\d+ \\((.*)\\)\\s*$", "$1");
+            String reason = StartFailure.reason(e);
             throw new NodeFailure(
                     NodeFailure.Kind.CANNOT_START,
                     "needs \"" + command.get(0) + "\", which cannot be started: " + reason + "; " + remedy);

@@ -110,6 +110,14 @@ class JavaScriptShimIT {
     }
 
     @Test
+    void marksMeasuresAndEventsShowVirtualTime() throws Exception {
+        assertEquals(List.of("500 300 300 500 500"), scripts.run(IMPORTS + """
+                setTimeout(() => performance.mark('begun'), 200);
+                setTimeout(() => log(...[performance.measure('a', 'begun'), performance.measure('b', { start: 'begun' }),
+                  performance.measure('c')].map(span => Math.round(span.duration)), Math.round(new Event('e').timeStamp)), 500)"""));
+    }
+
+    @Test
     void aDatabaseInMemoryWorks() throws Exception {
         assertEquals(List.of("0 1"), scripts.run(IMPORTS + """
                 log(new (require('node:sqlite').DatabaseSync)(':memory:').prepare('select 1 as one').get().one)"""));

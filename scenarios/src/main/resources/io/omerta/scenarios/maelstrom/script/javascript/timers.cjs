@@ -219,9 +219,30 @@ function installClocks() {
   Object.assign(globalThis, { Date: VirtualDate });
 
   const startNanos = clock.nowNanos;
+  const sinceStart = () => (clock.read() - startNanos) / MILLISECOND;
+  const mark = performance.mark.bind(performance);
+  const measure = performance.measure.bind(performance);
+  /** @type {(name: string, options?: { startTime?: number }) => unknown} */
+  const virtualMark = (name, options) => mark(name, { ...options, startTime: options?.startTime ?? sinceStart() });
+  /** @type {(name: string, from?: string | { start?: string | number, end?: string | number, duration?: number }, to?: string) => unknown} */
+  const virtualMeasure = (name, from, to) => {
+    const span = typeof from === 'object' ? { ...from } : { start: from };
+    if (span.duration === undefined) span.end ??= to ?? sinceStart();
+    return measure(name, span);
+  };
   Object.defineProperties(performance, {
-    now: { value: () => (clock.read() - startNanos) / MILLISECOND, writable: true },
+    now: { value: sinceStart, writable: true },
     timeOrigin: { value: clock.readUnixMillis() },
+    mark: { value: virtualMark, writable: true },
+    measure: { value: virtualMeasure, writable: true },
+  });
+  /** An event is dated when it is first asked. @type {WeakMap<Event, number>} */
+  const stamps = new WeakMap();
+  Object.defineProperty(Event.prototype, 'timeStamp', {
+    get() {
+      if (!stamps.has(this)) stamps.set(this, sinceStart());
+      return stamps.get(this);
+    },
   });
   const hrtime = ([seconds, nanos] = [0, 0]) => {
     const elapsed = clock.read() - seconds * 1e9 - nanos;
