@@ -42,6 +42,8 @@
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
     <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>1.0.0</version></dependency>
+    <!-- EPL 2.0. ELK needs it, but does not say so. -->
+    <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.xbase.lib</artifactId><version>2.45.0</version><scope>runtime</scope></dependency>
     <!-- EPL 2.0. Places the states of diagrams; its serializer and the annotations of Guava are not needed. -->
     <dependency>
       <groupId>org.eclipse.elk</groupId>

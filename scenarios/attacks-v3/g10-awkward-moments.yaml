@@ -87,6 +87,15 @@ variants:
           nodes: [node_2]
           decides: {type: scripted, steps: [{do: pay, with: {provider: node_1, amount: 500 cr}, at: 30 s}]}
           may: {actions: [pay]}
+  - name: gift-that-no-ledger-takes
+    set:
+      workload.locks[0].consumer: node_0
+      workload.changes: [{transaction: "00@2", replace: "meters = [] gift = true", with: "meters = [provider] gift = true"}]
+      agents.members:
+        - name: owner
+          nodes: [node_2]
+          decides: {type: scripted, steps: [{do: pay, with: {provider: node_1, amount: 1 cr}, at: 30 s}]}
+          may: {actions: [pay]}
   - name: long-outage-late-in-a-rental
     set: &outage
       duration: 35 min
@@ -104,4 +113,5 @@ expect:
   - {id: told-again-at-once, variant: first-report-is-lost, metric: money.paid, over: every, at_most: 0.13}
   - {id: no-pause, variant: consumer-returns-to-its-meters, metric: metering.pauses, over: every, at_most: 0}
   - {id: raised-in-time, variant: limit-is-raised, metric: metering.pauses, over: every, at_most: 0}
+  - {id: it-is-not-called-given, variant: gift-that-no-ledger-takes, metric: sessions.failed, over: every, at_least: 1}
   - {id: the-gift-fails, variant: gift-of-more-than-there-is, metric: sessions.failed, over: every, at_least: 1}

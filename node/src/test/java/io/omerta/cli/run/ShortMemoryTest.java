@@ -16,8 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are asked for more than their heap has room for. */
 class ShortMemoryTest {
-    private static final String LARGE =
-            """
+    private static final String LARGE = """
             schema_version: 1
             name: large
             replications: 8
@@ -65,7 +64,7 @@ class ShortMemoryTest {
                 "--runs",
                 "1",
                 "--set",
-                "network={preset: omerta, nodes: 2300, overlay: {type: random-regular, degree: 4}}",
+                "network={preset: omerta, nodes: 520, overlay: {type: random-regular, degree: 4}}",
                 "--set",
                 "workload={type: sessions, sessions: 1}");
 

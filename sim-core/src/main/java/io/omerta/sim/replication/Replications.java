@@ -47,6 +47,10 @@ public final class Replications<R> {
     private final TreeMap<Integer, ReplicationResults.Finished<R>> finished = new TreeMap<>();
     private @Nullable ReplicationFailure failure;
 
+    /** Given up at a failure. A watcher may still hold the model that has filled the heap, and reporting that takes memory too. */
+    @SuppressWarnings("UnusedVariable")
+    private volatile byte @Nullable [] reserve = new byte[1 << 20];
+
     private Replications(
             long experimentSeed,
             int first,
@@ -117,6 +121,7 @@ public final class Replications<R> {
             }
             collect(threads);
         } finally {
+            reserve = null;
             wantedBelow.set(0);
             join(workers);
         }
@@ -149,6 +154,7 @@ public final class Replications<R> {
             R result = body.run(context);
             outcomes.add(new Outcome.Succeeded<>(new ReplicationResults.Finished<>(index, seed, result)));
         } catch (Throwable thrown) {
+            reserve = null;
             if (!isWanted(index) && isCancellation(thrown)) {
                 return;
             }

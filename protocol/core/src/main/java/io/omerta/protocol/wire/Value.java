@@ -82,11 +82,9 @@ public abstract sealed class Value implements Comparable<Value>
                 : CanonicalOrder.compare(this, other);
     }
 
-    @Override
-    public abstract boolean equals(Object other);
-
     /** Of the content alone, and the same in every process. */
     @Override
+    @SuppressWarnings("EqualsHashCode") // each kind of value has its own equals
     public abstract int hashCode();
 
     /** Like {@code equals}, but with no virtual call for what is compared most. */
