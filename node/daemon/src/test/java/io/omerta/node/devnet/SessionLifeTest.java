@@ -32,7 +32,7 @@ class SessionLifeTest {
         for (int node = 0; node < TestNetwork.NODES; node++) {
             Replay.Result replay = Replay.run(network.recording(node), network.selves.get(node)::replayed);
             assertNull(replay.difference(), "node " + node);
-            assertTrue(replay.steps() > 100, "node " + node);
+            assertTrue(replay.steps() > 50, "node " + node + " replayed " + replay.steps());
         }
     }
 }

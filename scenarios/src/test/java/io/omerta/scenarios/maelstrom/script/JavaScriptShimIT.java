@@ -205,6 +205,18 @@ class JavaScriptShimIT {
                 require('./state').push(1); fs.mark = globalThis.mark = process.env.MARK = 1"""));
     }
 
+    /** One read may end within a turn of the event loop by chance; hundreds do not. */
+    @Test
+    void timeStandsDuringEachOfManyReads() throws Exception {
+        assertEquals(List.of("0 read", "0 ENOENT", "1 timer"), scripts.run(IMPORTS + """
+                setTimeout(log, 1, 'timer');
+                (async () => {
+                  for (let i = 0; i < 500; i++) await fs.promises.readFile(__filename);
+                  log('read');
+                  fs.readFile('missing', (error) => log(error.code));
+                })()"""));
+    }
+
     @Test
     void timeStandsWhileAFileIsReadAndALogFileGoesToStandardError() throws Exception {
         assertEquals(List.of("0 const"), scripts.run(IMPORTS + """

@@ -29,21 +29,27 @@ const reported = new Set();
 /** Whether real work may be under way that a step has to wait for. */
 let hasStartedWork = false;
 
+/** The ids of unfinished jobs such as ReadFileJob, which Node.js does not list among its active resources. */
+const jobs = new Set();
+
 /** @return {boolean} whether a read of a file, as of a module, is under way */
 function isBusy() {
   const wasBusy = hasStartedWork;
-  hasStartedWork = hasStartedWork && /FSReq|CloseReq/.test(Reflect.get(process, "getActiveResourcesInfo")().join());
+  hasStartedWork &&= jobs.size > 0 || /FSReq|CloseReq/.test(Reflect.get(process, "getActiveResourcesInfo")().join());
   return wasBusy;
 }
 
 /**
  * @param {number} id
  * @param {string} type
+ * @param {number} trigger
+ * @param {object} resource
  */
-function checkResource(id, type) {
+function checkResource(id, type, trigger, resource) {
   if (!REAL_WORK.has(type)) return;
   if (FILE_READ.test(type)) {
     hasStartedWork = true;
+    if (resource.constructor.name.endsWith("Job")) jobs.add(id);
     return;
   }
   const [deed, wayOut] = [...REFUSED].find(([pattern]) => pattern.test(type))?.[1] ?? [
@@ -182,7 +188,7 @@ function install() {
 /** When all else is installed. */
 function start() {
   Module.syncBuiltinESMExports();
-  asyncHooks.createHook({ init: checkResource }).enable();
+  asyncHooks.createHook({ init: checkResource, after: (/** @type {number} */ id) => jobs.delete(id) }).enable();
 }
 
 module.exports = { install, start, isBusy };
