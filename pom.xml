@@ -235,7 +235,7 @@
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <!-- They leave no core free for a collector. -->
-            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <consoleOutputReporter><disable>false</disable></consoleOutputReporter>
             <excludes><exclude>**/*$*</exclude></excludes>
             <excludesFile>${tests.integration}</excludesFile>
@@ -247,7 +247,7 @@
           <configuration>
             <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <includesFile>${tests.integration}</includesFile>
             <!-- Not the jar, whose manifest would put every library on the class path twice. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>

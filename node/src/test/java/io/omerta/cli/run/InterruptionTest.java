@@ -3,12 +3,11 @@ package io.omerta.cli.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.omerta.cli.Omerta;
 import io.omerta.cli.SmallScenario;
+import io.omerta.cli.process.ThisProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -123,12 +122,14 @@ class InterruptionTest {
     }
 
     private void program(String option, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                option,
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                Omerta.class.getName()));
+        List<String> command = new ArrayList<>();
+        if (OS.LINUX.isCurrentOs()) {
+            // A shell without job control lets what it starts in the background ignore the signal, with all children.
+            command.addAll(List.of("env", "--default-signal=INT"));
+        }
+        List<String> program = ThisProgram.words();
+        program.add(program.indexOf("-cp"), option);
+        command.addAll(program);
         command.addAll(List.of(arguments));
         process = new ProcessBuilder(command)
                 .redirectOutput(folder.resolve("stdout").toFile())
@@ -148,20 +149,8 @@ class InterruptionTest {
     }
 
     private void interrupt() throws Exception {
-        assumeFalse(ignoresInterrupts(), "started in the background of a shell, where interrupts are ignored");
         new ProcessBuilder("kill", "-INT", Long.toString(process.pid())).start().waitFor();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS), "the process goes on");
-    }
-
-    /** A shell without job control lets what it starts in the background ignore the signal, and so do all its children. */
-    private boolean ignoresInterrupts() throws IOException {
-        Path status = Path.of("/proc", Long.toString(process.pid()), "status");
-        if (!Files.exists(status)) {
-            return false;
-        }
-        return Files.readAllLines(status).stream()
-                .filter(line -> line.startsWith("SigIgn:"))
-                .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).trim(), 16) & 2) != 0);
     }
 
     /** Event files of replications that have started, in the draft of the run. */
