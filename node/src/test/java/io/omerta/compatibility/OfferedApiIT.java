@@ -58,7 +58,10 @@ class OfferedApiIT {
 
     @Test
     void nothingIsLostAndAdditionsAreRecorded() throws IOException {
-        assertEquals(List.of(), lost(), "users' programs need these; keep them, deprecated if need be");
+        assertEquals(
+                List.of(),
+                lost(),
+                "keep these, or delete them from " + BASELINE + " and give the step in the changelog");
 
         List<String> current = new ArrayList<>();
         OFFERED.stream().sorted(Comparator.comparing(Class::getName)).forEach(type -> {

@@ -328,8 +328,11 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     private void awaitConnections(String name) throws InterruptedException {
-        await(name + " is connected", () -> names().stream()
-                .allMatch(each -> ask(each, "status").path("peers_connected").asInt(-1) >= names().size() - 1));
+        await(
+                name + " is connected",
+                () -> names().stream()
+                        .allMatch(each ->
+                                ask(each, "status").path("peers_connected").asInt(-1) >= names().size() - 1));
     }
 
     void stop(String name) {

@@ -38,19 +38,6 @@ public record Attack(
         measures = Collections.unmodifiableMap(new LinkedHashMap<>(measures));
     }
 
-    /** An attack that is not retired. */
-    public Attack(
-            String id,
-            String attacker,
-            String idea,
-            String defence,
-            List<Claim> happened,
-            List<Claim> resisted,
-            List<Control> controls,
-            Map<String, String> measures) {
-        this(id, attacker, idea, defence, happened, resisted, controls, measures, "");
-    }
-
     /** A statement about an attack. */
     public sealed interface Claim {
         /** Unique in the attack. */

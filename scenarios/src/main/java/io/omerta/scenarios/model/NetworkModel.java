@@ -43,42 +43,6 @@ public record NetworkModel(
         paths = List.copyOf(paths);
     }
 
-    /** With the default buffers. */
-    public NetworkModel(
-            NetworkPreset preset,
-            Nodes nodes,
-            Contention contention,
-            boolean loss,
-            OverlaySpec overlay,
-            List<PathOverride> paths,
-            Map<String, NodeSelector> groups,
-            @Nullable TransportOptions transport) {
-        this(preset, nodes, contention, loss, overlay, paths, groups, transport, null);
-    }
-
-    /** With datagrams. */
-    public NetworkModel(
-            NetworkPreset preset,
-            Nodes nodes,
-            Contention contention,
-            boolean loss,
-            OverlaySpec overlay,
-            List<PathOverride> paths,
-            Map<String, NodeSelector> groups) {
-        this(preset, nodes, contention, loss, overlay, paths, groups, null);
-    }
-
-    /** Without groups. */
-    public NetworkModel(
-            NetworkPreset preset,
-            Nodes nodes,
-            Contention contention,
-            boolean loss,
-            OverlaySpec overlay,
-            List<PathOverride> paths) {
-        this(preset, nodes, contention, loss, overlay, paths, Map.of());
-    }
-
     /** Who there is. */
     public sealed interface Nodes {
         /** Number of nodes. */

@@ -159,10 +159,5 @@ public record Scenario(
             lead = List.copyOf(lead);
             charts = List.copyOf(charts);
         }
-
-        /** Remarks alone. */
-        public ReportOptions(List<String> notes) {
-            this(notes, List.of(), List.of());
-        }
     }
 }

@@ -52,11 +52,6 @@ public sealed interface Subject {
      * @param agents a search at most; an economy has no nodes for agents to own
      */
     record Economy(EconomicStudy study, AgentsSpec agents) implements Subject {
-        /** Without a search. */
-        public Economy(EconomicStudy study) {
-            this(study, AgentsSpec.NONE);
-        }
-
         @Override
         public String summary() {
             return "economy, " + study.type();

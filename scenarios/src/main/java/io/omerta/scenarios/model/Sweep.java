@@ -37,16 +37,6 @@ public record Sweep(List<Axis> axes, @Nullable Sensitivity sensitivity, List<Str
             values = List.copyOf(values);
             companions = new LinkedHashMap<>(companions);
         }
-
-        /** A setting that charts call by its key. */
-        public Axis(String key, List<String> values, boolean numeric, Map<String, List<String>> companions) {
-            this(key, values, numeric, companions, key);
-        }
-
-        /** A setting that varies by itself. */
-        public Axis(String key, List<String> values, boolean numeric) {
-            this(key, values, numeric, Map.of());
-        }
     }
 
     /** The position on each axis of a point. */

@@ -38,19 +38,6 @@ public record AttackTrial(
         verdicts = List.copyOf(verdicts);
     }
 
-    /** A trial of one claim. */
-    public AttackTrial(
-            String variant,
-            List<String> without,
-            Outcome outcome,
-            Occurrences tookPlace,
-            Occurrences succeeded,
-            String measured,
-            Map<String, Long> happened,
-            List<Verdict> verdicts) {
-        this(variant, without, outcome, tookPlace, succeeded, measured, happened, 1, verdicts);
-    }
-
     /** Whether a defence is off, so that the attack must succeed. */
     public boolean isControl() {
         return !without.isEmpty();

@@ -34,16 +34,6 @@ public record RunOutcome(
         decisions = Collections.unmodifiableMap(new LinkedHashMap<>(decisions));
     }
 
-    /** A run without data files. */
-    public RunOutcome(
-            RunResult result,
-            List<ReplicationRecord> traces,
-            List<AttackTrial> attacks,
-            Map<String, List<RecordedDecision>> decisions,
-            Coverage coverage) {
-        this(result, traces, attacks, decisions, coverage, RunData.NONE);
-    }
-
     /** A run without attack and agents, of which nobody asks what it covered. */
     public RunOutcome(RunResult result, List<ReplicationRecord> traces) {
         this(result, traces, List.of(), Map.of(), Coverage.NONE, RunData.NONE);

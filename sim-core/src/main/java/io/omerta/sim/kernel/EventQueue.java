@@ -14,10 +14,6 @@ interface EventQueue {
         return (int) entry;
     }
 
-    static int source(long entry) {
-        return (int) (entry >>> 32);
-    }
-
     void insert(long time, long entry);
 
     /** Time of the first entry, or {@link Long#MAX_VALUE} if there is none. */

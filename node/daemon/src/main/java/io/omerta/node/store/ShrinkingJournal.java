@@ -149,11 +149,6 @@ public final class ShrinkingJournal implements Journal {
             progress.accept(CompactionStep.WRITTEN);
         }
 
-        /** What was added, read back from the file. Reading fails like writing when the disk fills up, as a replay needs room too. */
-        public List<byte[]> written() {
-            return LazyEntries.map(next.readAll(), this::requireRoomFor);
-        }
-
         private byte[] requireRoomFor(byte[] entry) {
             uncheckedBytes += entry.length;
             if (uncheckedBytes >= CHECKED_BYTES) {

@@ -82,7 +82,11 @@ class ArchivedChainIT {
         Random random = new Random(1);
         for (int step = 0; step < 20; step++) {
             switch (random.nextInt(3)) {
-                case 0 -> record(ChainGap.after(node.look(Peer::chain), null).toBody());
+                case 0 ->
+                    record(new ChainGap(
+                                    node.look(Peer::chain).height(),
+                                    node.look(Peer::chain).headHash())
+                            .toBody());
                 case 1 -> IntStream.range(0, random.nextInt(40)).forEach(i -> record(routine(i)));
                 default -> compactAndRestart();
             }

@@ -54,18 +54,6 @@ public record MeshStatus(
             int queuedBytes,
             boolean tcp) {}
 
-    /** For a mesh that has sent nothing. */
-    public MeshStatus(
-            List<Peer> peers,
-            List<InetSocketAddress> announced,
-            Map<Drop, Long> drops,
-            NatStatus ipv4,
-            NatStatus ipv6,
-            List<PeerId> relays,
-            RelayStatus relay) {
-        this(peers, announced, drops, ipv4, ipv6, relays, relay, new Sent(0, 0));
-    }
-
     public MeshStatus {
         peers = List.copyOf(peers);
         announced = List.copyOf(announced);

@@ -214,11 +214,6 @@ public final class UdpMesh implements Link {
         seeds.set(core, members, this::now);
     }
 
-    /** Lets members in who have one of these keys from now on, the newest of which comes first. */
-    public void use(List<NetworkKey> keys) {
-        run(() -> core.use(keys));
-    }
-
     /** The same with a rule. It is in force when the future completes. */
     public CompletableFuture<Boolean> use(List<NetworkKey> keys, AccessRule rule) {
         return look(() -> {

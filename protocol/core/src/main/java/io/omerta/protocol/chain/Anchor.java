@@ -13,22 +13,10 @@ public sealed interface Anchor {
     /**
      * A block, and that the segment begins with the next one.
      *
-     * @param block a head seen before, or the block of a finality checkpoint
+     * @param block a head seen before
      * @param timeMillis of that block, 0 if not known
      */
     record After(Checkpoint block, long timeMillis) implements Anchor {
-        @Override
-        public PeerId owner() {
-            return block.owner();
-        }
-    }
-
-    /**
-     * A block, and that the segment begins with it: what is left of a chain that was pruned there.
-     *
-     * @param block the block of a finality checkpoint
-     */
-    record From(Checkpoint block) implements Anchor {
         @Override
         public PeerId owner() {
             return block.owner();

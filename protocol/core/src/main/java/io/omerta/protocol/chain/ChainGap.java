@@ -24,12 +24,6 @@ public record ChainGap(long knownHeight, Hash known) {
 
     private static final StructShape SHAPE = StructShape.of(TYPE, "known_height", "known");
 
-    /** The gap after the end of a chain, or after a head of its owner if that is higher. */
-    public static ChainGap after(Chain chain, @Nullable Checkpoint head) {
-        Checkpoint highest = head != null && head.height() > chain.height() ? head : chain.checkpoint();
-        return new ChainGap(highest.height(), highest.hash());
-    }
-
     /** The gap that a block's body records, or null. */
     public static @Nullable ChainGap in(Struct body) {
         return body.shape().name().equals(TYPE)

@@ -7,9 +7,7 @@ public enum ChainRule {
     PREVIOUS_HASH("it names the hash of the block before it"),
     TIME("it is not dated before the block before it"),
     GENESIS("the first block, and no other, is of type " + Block.GENESIS + " and has no fields"),
-    SIGNATURE("its owner signed it"),
-    /** Only for the first block of a segment that begins with a known block. */
-    ANCHOR("it is the block that is known");
+    SIGNATURE("its owner signed it");
 
     private final String description;
 

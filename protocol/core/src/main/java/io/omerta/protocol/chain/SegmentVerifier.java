@@ -21,17 +21,11 @@ public final class SegmentVerifier {
     /** Whether every block keeps every {@link ChainRule}, and if not, which is the first that does not. */
     public SegmentVerdict verify(ChainSegment segment, Anchor anchor) {
         List<Hash> hashes = new ArrayList<>();
-        Place place = Place.first(anchor, segment.blocks().get(0));
+        Place place = Place.first(anchor);
         for (int i = 0; i < segment.blocks().size(); i++) {
             Block block = segment.blocks().get(i);
             Hash hash = block.header(hasher).hash(hasher);
             ChainRule broken = broken(block, hash, place);
-            if (broken == null
-                    && i == 0
-                    && anchor instanceof Anchor.From from
-                    && !hash.equals(from.block().hash())) {
-                broken = ChainRule.ANCHOR;
-            }
             if (broken != null) {
                 return new SegmentVerdict.Invalid(i, block.height(), broken);
             }
@@ -66,17 +60,14 @@ public final class SegmentVerifier {
 
     /** What a block must fit to. */
     private record Place(PeerId owner, long height, Hash previous, long notBeforeMillis) {
-        /** What the first block must fit to. If it is itself known, it is held to what it says: its hash tells the rest. */
-        static Place first(Anchor anchor, Block first) {
+        /** What the first block must fit to. */
+        static Place first(Anchor anchor) {
             if (anchor instanceof Anchor.After after) {
                 return new Place(
                         anchor.owner(),
                         after.block().height() + 1,
                         after.block().hash(),
                         after.timeMillis());
-            }
-            if (anchor instanceof Anchor.From from) {
-                return new Place(anchor.owner(), from.block().height(), first.previous(), 0);
             }
             return new Place(anchor.owner(), 0, BlockHeader.NO_BLOCK, 0);
         }

@@ -6,8 +6,6 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** An immutable list of journal entries that are read or encoded on each access, so that a journal may be larger than the heap. */
 public final class LazyEntries extends AbstractList<byte[]> implements RandomAccess {
@@ -33,15 +31,6 @@ public final class LazyEntries extends AbstractList<byte[]> implements RandomAcc
         List<byte[]> head = copyOf(first);
         List<byte[]> tail = copyOf(second);
         return of(head.size() + tail.size(), i -> i < head.size() ? head.get(i) : tail.get(i - head.size()));
-    }
-
-    /** The entries that pass a test, which is applied now, once to each and in order. */
-    public static List<byte[]> filter(List<byte[]> entries, Predicate<byte[]> isKept) {
-        List<byte[]> all = copyOf(entries);
-        int[] kept = IntStream.range(0, all.size())
-                .filter(i -> isKept.test(all.get(i)))
-                .toArray();
-        return of(kept.length, i -> all.get(kept[i]));
     }
 
     public static List<byte[]> map(List<byte[]> entries, Function<byte[], byte[]> change) {

@@ -72,19 +72,6 @@ class SegmentVerifierTest {
     }
 
     @Test
-    void prunedChainIsValidFromTheBlockThatIsKnown() {
-        Checkpoint known = neighbours.chain(1, 4, 0).checkpoint();
-        neighbours.verified(chain.page(3, 5), new Anchor.From(known));
-    }
-
-    @Test
-    void anotherBlockOfTheSameHeightIsNotTheOneThatIsKnown() {
-        Checkpoint known = neighbours.chain(1, 4, 70).checkpoint();
-        assertEquals(
-                new SegmentVerdict.Invalid(0, 3, ChainRule.ANCHOR), invalid(chain.page(3, 5), new Anchor.From(known)));
-    }
-
-    @Test
     void segmentWithoutTheFirstBlockIsNotValidFromGenesis() {
         assertEquals(new SegmentVerdict.Invalid(0, 1, ChainRule.HEIGHT), invalid(chain.page(1, 5), genesis));
     }

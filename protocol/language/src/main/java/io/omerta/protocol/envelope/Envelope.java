@@ -17,28 +17,6 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public record Envelope(Header header, Signature signature, ByteString body) implements Mail {
     /**
-     * An envelope with a cached payload, which is ignored.
-     *
-     * @deprecated use the constructor without a payload
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Envelope(Header header, Signature signature, ByteString body, @Nullable SentPayload payload) {
-        this(header, signature, body);
-    }
-
-    /**
-     * Always null, which means that the receiver must decode and verify the body.
-     *
-     * @deprecated use {@link #body()}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public @Nullable SentPayload payload() {
-        return null;
-    }
-
-    /**
      * The envelope that bytes are the encoding of, or null if they are none. Nothing in it is verified, see {@link
      * Admission}. Never throws.
      */

@@ -90,7 +90,6 @@ abstract class Action {
 
         /** The checker has made sure that the fields are of their types. */
         Struct body(Frame frame, Value[] fields) {
-            frame.sent |= Step.bitOf(message.number());
             if (frame.results != null
                     && frame.effect(frame.effectCount() - 1) instanceof MachineEffect.Send last
                     && isRepeated(last, fields)) {

@@ -9,8 +9,5 @@ public enum Execution {
     INTERPRETED,
 
     /** With those caches. */
-    ADAPTIVE,
-
-    /** The same as {@link #ADAPTIVE}; kept for compatibility. */
-    GENERATED
+    ADAPTIVE
 }

@@ -36,9 +36,6 @@ final class Frame extends Store {
     /** A bit for each timer that has run out and not fired. */
     long expired;
 
-    /** See {@link Step#sent}. */
-    long sent;
-
     boolean mayAppendOrFault;
 
     private MachineEffect[] effects = NO_EFFECTS;
@@ -76,7 +73,6 @@ final class Frame extends Store {
         sender = null;
         nowMillis = -1;
         effectCount = 0;
-        sent = 0;
         mayAppendOrFault = false;
         if (locals.length < machine.spec.locals) {
             locals = new Value[machine.spec.locals];

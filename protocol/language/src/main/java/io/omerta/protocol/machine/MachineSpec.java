@@ -120,14 +120,6 @@ public final class MachineSpec {
         return number < messages.length && messages[number] == message ? number : -1;
     }
 
-    /** A bit for each composition. */
-    long compositions() {
-        return Arrays.stream(states)
-                .flatMap(state -> Arrays.stream(state.compositions))
-                .mapToLong(composition -> 1L << composition.number())
-                .reduce(0, (a, b) -> a | b);
-    }
-
     @Nullable
     Trigger trigger(String name) {
         for (Trigger trigger : triggers) {

@@ -28,11 +28,6 @@ public interface Step {
     /** At least the {@link #bitOf bits} of the variables that are no longer the same object. */
     long assigned();
 
-    /** At least the {@link #bitOf bits} of the numbers of the messages that it sends. */
-    default long sent() {
-        return -1;
-    }
-
     /** False if it certainly appends no block and has no fault. */
     default boolean mayAppendOrFault() {
         return true;

@@ -100,11 +100,6 @@ public final class TakenStep implements Step {
     }
 
     @Override
-    public long sent() {
-        return frame.sent;
-    }
-
-    @Override
     public boolean mayAppendOrFault() {
         return frame.mayAppendOrFault;
     }

@@ -14,7 +14,7 @@ public enum Engine {
     REFERENCE(Execution.INTERPRETED, 0),
 
     /** Cached results; every step and every message is compared with what the reference makes of it. */
-    COMPARED(Execution.GENERATED, 1);
+    COMPARED(Execution.ADAPTIVE, 1);
 
     /** A compared session costs as much as six others, and after so many machines most transitions have been compared. */
     private static final int MANY_MACHINES = 10_000;

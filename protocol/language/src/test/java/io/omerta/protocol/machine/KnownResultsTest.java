@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KnownResultsTest {
     /** How many questions a step asks; it must do what the interpreter does. */
     private static int questions(String actions) {
-        String text =
-                """
+        String text = """
                 transaction 07 "Telling"
                 struct Three ( first uint  middle uint  last uint )
                 struct Boxed ( content hash )
@@ -30,8 +29,7 @@ class KnownResultsTest {
                   S -> T on TELL
                   S -> T on ALSO
                   S -> T on go (
-                """
-                        + actions + "\n)\n)\n";
+                """ + actions + "\n)\n)\n";
         MachineSpec machine = TransactionSpec.compile(Checker.check(Source.of("telling.omt", text), ImportSource.none())
                         .requireModel())
                 .machine("Teller");
@@ -39,7 +37,7 @@ class KnownResultsTest {
         RecordingSurroundings asked = new RecordingSurroundings(new TestSurroundings());
         assertEquals(
                 new Stepper(Execution.INTERPRETED).step(machine, machine.initial(), go, new TestSurroundings()),
-                new Stepper(Execution.GENERATED, new KnownResults(4)).step(machine, machine.initial(), go, asked));
+                new Stepper(Execution.ADAPTIVE, new KnownResults(4)).step(machine, machine.initial(), go, asked));
         return asked.exchanges().size();
     }
 

@@ -18,15 +18,14 @@ class RefereeTest {
     private static final MachineInput GO = go(3);
 
     private final TestSurroundings surroundings = new TestSurroundings();
-    private final Referee referee = new Referee(new Stepper(Execution.GENERATED));
+    private final Referee referee = new Referee(new Stepper(Execution.ADAPTIVE));
 
     private static MachineInput go(int elements) {
         return new MachineInput.Triggered("go", List.of(ValueList.of(Collections.nCopies(elements, new Value.Int(1)))));
     }
 
     private static MachineSpec machine(String actions) {
-        String text =
-                """
+        String text = """
                 transaction 07 "Counting"
                 function DRAWN(xs list<uint>) -> uint ( RETURN COUNT(SEEDED_SAMPLE(HASH(1), xs, LENGTH(xs)), x => x == 1) )
                 actor Counter (
@@ -35,8 +34,7 @@ class RefereeTest {
                   state T terminal
                   trigger go(xs list<uint>) in [S]
                   S -> T on go (
-                """
-                        + actions + "\n)\n)\n";
+                """ + actions + "\n)\n)\n";
         return TransactionSpec.compile(Checker.check(Source.of("counting.omt", text), ImportSource.none())
                         .requireModel())
                 .machine("Counter");
@@ -55,7 +53,7 @@ class RefereeTest {
     @Test
     void aResultThatIsKnownIsNotComputedAndCountsItsWork() {
         MachineSpec machine = machine("total = SUM(xs, x => DRAWN(xs))");
-        Stepper remembering = new Stepper(Execution.GENERATED, new KnownResults(4));
+        Stepper remembering = new Stepper(Execution.ADAPTIVE, new KnownResults(4));
         RecordingSurroundings asked = new RecordingSurroundings(surroundings);
         assertEquals(
                 new Value.Int(999 * 999),

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ThresholdTest {
-    private static final String PROTOCOL =
-            """
+    private static final String PROTOCOL = """
         transaction 07 "Voting"
         message VOTE from Voter to [Voter] ( voter peer_id )
         function HALF(some uint) -> uint ( RETURN DIV(some, 2) )
@@ -41,7 +40,7 @@ class ThresholdTest {
     }
 
     private static int votesNeeded(TransactionSpec voting, int members, int others) {
-        Stepper stepper = new Stepper(Execution.GENERATED);
+        Stepper stepper = new Stepper(Execution.ADAPTIVE);
         RunningMachine machine = new RunningMachine(voting.machine("Voter"));
         MessageModel vote = voting.model().messages().get(0);
         stepper.step(

@@ -9,13 +9,4 @@ import io.omerta.protocol.wire.Hash;
  * @param lock what it is a claim on
  * @param totalMicros all that is owed so far, at least 0; what is above the amount of the lock counts for nothing
  */
-public record Claim(Hash lock, long totalMicros, boolean isLast) {
-    /** In how many steps receipts count, so that there is a limit to what everybody must carry. A closing counts exactly. */
-    public static final int STEPS = 64;
-
-    /** What it is worth on a lock of an amount. Claims of one kind and worth are the same to everybody. */
-    public long worthMicros(long amountMicros) {
-        long total = Math.min(totalMicros, amountMicros);
-        return isLast || total == 0 ? total : total * STEPS / amountMicros * amountMicros / STEPS;
-    }
-}
+public record Claim(Hash lock, long totalMicros, boolean isLast) {}

@@ -41,11 +41,7 @@ public record Wallet(
      * @param isIncome whether the money comes to the peer
      * @param claimedMicros what was signed for it so far, as far as it is known here
      */
-    public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros) {
-        public PeerId other() {
-            return isIncome ? lock.account() : lock.provider();
-        }
-    }
+    public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros) {}
 
     /**
      * What a peer is believed for, and how much of it is at risk; a liar is believed for nothing.
@@ -80,10 +76,5 @@ public record Wallet(
     public Wallet {
         deals = List.copyOf(deals);
         trusted = List.copyOf(trusted);
-    }
-
-    /** The most that can be set aside, or given away, at once. */
-    public long spendableMicros() {
-        return Math.max(0, freeMicros - lockMicros);
     }
 }

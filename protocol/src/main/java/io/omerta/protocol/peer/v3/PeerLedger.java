@@ -12,7 +12,6 @@ import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.session.NativeLibrary;
@@ -64,7 +63,6 @@ public final class PeerLedger {
     private long memberMicros;
     private boolean isActing;
     private long messagesSent;
-    private long statementsSent;
 
     PeerLedger(LedgerSetup setup, NodeIdentity identity, MoneyObserver observer) {
         this.setup = setup;
@@ -110,11 +108,6 @@ public final class PeerLedger {
     /** Messages of the exchange since the start. */
     public long messagesSent() {
         return messagesSent;
-    }
-
-    /** The statements in them. */
-    public long statementsSent() {
-        return statementsSent;
     }
 
     // ---- The owner's commands
@@ -174,7 +167,6 @@ public final class PeerLedger {
 
     private void send(PeerId to, Message message) {
         messagesSent++;
-        statementsSent += message.body().statements().size();
         requireNonNull(sender).accept(to, new MessageParcel(setup.reader(), message));
     }
 
@@ -301,10 +293,6 @@ public final class PeerLedger {
     }
 
     // ---- Reading
-
-    public MoneyTerms terms() {
-        return setup.terms();
-    }
 
     /** The time of the latest input. */
     public long nowSeconds() {

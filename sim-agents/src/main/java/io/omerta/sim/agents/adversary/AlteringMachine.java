@@ -42,15 +42,6 @@ public final class AlteringMachine implements Machine {
     private final IntPredicate fellows;
     private final ObjIntConsumer<Envelope> altered;
 
-    /**
-     * @param lies all that concern a message are told in it
-     * @param parts of the node that lies, and signs it
-     * @param fellows tells whether a peer belongs to the node's coalition
-     */
-    public AlteringMachine(Machine machine, List<Departure.Alter> lies, NodeParts parts, IntPredicate fellows) {
-        this(machine, lies, parts, fellows, (envelope, to) -> {});
-    }
-
     /** @param altered is told of each message that says something else, as it was meant, and of the peer that it goes to */
     public AlteringMachine(
             Machine machine,

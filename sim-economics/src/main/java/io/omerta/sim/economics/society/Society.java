@@ -53,8 +53,8 @@ public final class Society {
         this.reputation = new Reputation(rules, parameters, population);
         this.coins = switch (rules.coins()) {
             case OPEN -> new OpenCoins(PUBLISHED_MINT_PER_DAY);
-            case CONSERVED -> new ConservedCoins(
-                    parameters.money(), rules.hoarding(), rules.transferBurn(), rules.amountBurn());
+            case CONSERVED ->
+                new ConservedCoins(parameters.money(), rules.hoarding(), rules.transferBurn(), rules.amountBurn());
         };
         this.levers = study.levers();
         applyLevers(levers);
@@ -395,11 +395,6 @@ public final class Society {
     /** Trades so far. */
     int made() {
         return made;
-    }
-
-    /** Coins burnt so far. */
-    public double burnt() {
-        return coins.burnt();
     }
 
     /** Trades so far that did not happen for want of coins. */

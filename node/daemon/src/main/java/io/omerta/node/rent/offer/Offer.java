@@ -59,41 +59,6 @@ public record Offer(
 
     private static final long SESSION_HOURS_MAX = 24;
 
-    /** An offer without renewals. */
-    public Offer(
-            PeerId provider,
-            long free,
-            long cpus,
-            long memoryBytes,
-            long scratchBytes,
-            long hours,
-            long microsPerHour,
-            boolean networks,
-            boolean cloudImages,
-            boolean confined,
-            QemuMachines.Speed speed,
-            double roundTripMillis) {
-        this(
-                provider,
-                free,
-                cpus,
-                memoryBytes,
-                scratchBytes,
-                hours,
-                microsPerHour,
-                networks,
-                cloudImages,
-                confined,
-                speed,
-                roundTripMillis,
-                false,
-                HourlyPrice.flat(microsPerHour),
-                Architecture.AMD64,
-                Long.MAX_VALUE,
-                0,
-                SECONDS_MIN);
-    }
-
     public static Offer of(PeerId provider, Note answer, double roundTripMillis) {
         HourlyPrice bySize =
                 new HourlyPrice(answer.number("base_micros"), answer.number("cpu_micros"), answer.number("gib_micros"));

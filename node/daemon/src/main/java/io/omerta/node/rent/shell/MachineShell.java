@@ -67,14 +67,10 @@ public final class MachineShell implements Closeable {
      *
      * @param socket of the node
      * @param id beginning of the machine's id
+     * @param cuts is given what ends the login early
      * @throws RentException if there is no such machine
      * @throws IOException if it does not answer
      */
-    public static MachineShell open(Path socket, String id) throws IOException {
-        return open(socket, id, cut -> {});
-    }
-
-    /** @param cuts is given what ends the login early */
     public static MachineShell open(Path socket, String id, Consumer<Runnable> cuts) throws IOException {
         String key = DeskClient.ask(socket, new VmRequests.Find(id)).path("key").asText();
         Way way = new Way(socket, id);

@@ -29,11 +29,6 @@ public record MessageModel(
         recipients = List.copyOf(recipients);
     }
 
-    /** A message outside any compiled protocol. State machines accept only the models of their own protocol. */
-    public MessageModel(String name, String sender, List<String> recipients, boolean signed, RecordModel body) {
-        this(0, name, sender, recipients, signed, body);
-    }
-
     /** Whether who receives it may have one of several roles, so that its sender need not know which. */
     public boolean hasSeveralRecipients() {
         return recipients.size() > 1 || recipients.contains(EVERYONE);

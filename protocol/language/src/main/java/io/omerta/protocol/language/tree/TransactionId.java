@@ -26,10 +26,4 @@ public final class TransactionId {
     public static String written(Name name) {
         return name.text().replace(String.valueOf(SEPARATOR), " version ");
     }
-
-    /** The version that a name stands for. */
-    public static int version(String id) {
-        int at = id.indexOf(SEPARATOR);
-        return at < 0 ? 1 : Integer.parseInt(id.substring(at + 1));
-    }
 }

@@ -55,7 +55,7 @@ final class CompiledEngine implements Engine.Run {
         }
     };
 
-    private final Referee referee = new Referee(new Stepper(Execution.GENERATED));
+    private final Referee referee = new Referee(new Stepper(Execution.ADAPTIVE));
     private final TransactionSpec spec;
     private final MachineSpec machine;
 
@@ -103,7 +103,7 @@ final class CompiledEngine implements Engine.Run {
                 .findFirst()
                 .orElseThrow();
         Answers answers = new Answers(world);
-        PropertySpec.Verdict verdict = new PropertyEvaluator(answers::hash, answers::verify, Execution.GENERATED)
+        PropertySpec.Verdict verdict = new PropertyEvaluator(answers::hash, answers::verify, Execution.ADAPTIVE)
                 .evaluate(property, byRole, null);
         assertEquals(
                 new PropertyEvaluator(answers::hash, answers::verify, Execution.INTERPRETED)

@@ -13,7 +13,6 @@ import io.omerta.protocol.wire.ValueList;
 final class StatementHashes {
     private static final HashDomain TUPLE = HashDomain.of("omerta.tuple");
     private static final HashDomain STATEMENT = HashDomain.of("omerta.statement");
-    private static final HashDomain CLAIMED = HashDomain.of("omerta.money.claimed");
     private static final Text LOCK = new Text("lock");
     private static final Text WITNESSED_LOCK = new Text("witnessed lock");
     private static final Text RECEIPT = new Text("receipt");
@@ -36,10 +35,6 @@ final class StatementHashes {
     /** What the first lock of an account names as the one before it. */
     Hash beginning(PeerId account) {
         return hasher.hash(TUPLE, ValueList.of(account));
-    }
-
-    Hash slot(Hash lock, long worthMicros, boolean isLast) {
-        return hasher.hash(CLAIMED, ValueList.of(lock, new Value.Int(worthMicros), new Value.Bool(isLast)));
     }
 
     Hash lock(Hash id) {

@@ -6,7 +6,6 @@ import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.wire.CanonicalDecoder;
-import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -56,10 +55,6 @@ public final class StatementReader {
         return Optional.empty();
     }
 
-    public static byte[] encode(Struct statement) {
-        return CanonicalEncoder.encode(statement);
-    }
-
     /** Whether a statement is a lock; otherwise it is a claim on one. */
     public static boolean isLock(Struct statement) {
         return statement.shape().equals(MoneyForms.SIGNED_LOCK.shape());
@@ -86,11 +81,6 @@ public final class StatementReader {
     /** By which a lock is known. */
     public Hash id(Struct lock) {
         return hashes.id(lock);
-    }
-
-    /** Equal for all claims of one kind and worth on a lock. */
-    Hash slot(Claim claim, MoneyLock lock) {
-        return hashes.slot(lock.id(), claim.worthMicros(lock.amountMicros()), claim.isLast());
     }
 
     /** What a lock says, whoever has signed it. Its times are cut to whole seconds. */
@@ -170,14 +160,6 @@ public final class StatementReader {
         long ranSeconds = Math.max(0, Math.floorDiv(number(((Struct) total.get(3)).get(1)), 1000L));
         return number(total.get(2))
                 > Price.ofSeconds(ranSeconds + METERED_AHEAD_SECONDS, lock.rateMicros(), lock.amountMicros());
-    }
-
-    /** The totals in a claim by meters, or in a closing of one; none if there are no others than the consumer's. */
-    public static List<Struct> totals(Struct claim) {
-        Value metered = claim.shape().equals(MoneyForms.CLOSING.shape()) ? claim.get(3) : claim;
-        return metered instanceof Struct receipt && receipt.shape().equals(MoneyForms.METERED_RECEIPT.shape())
-                ? ((ValueList) receipt.get(1)).elements(Struct.class)
-                : List.of();
     }
 
     /** Whether a total convicts its meter: it is genuine, and the machine has never run for it. */

@@ -56,7 +56,7 @@ public final class StatementWriter {
     /**
      * A lock of this peer's account with its signature.
      *
-     * @param witnessed as {@link #witnessed} of other peers gives it
+     * @param witnessed signatures of witnesses, which only imported locks have
      */
     public Struct signed(Struct lock, List<Struct> witnessed) {
         return Struct.of(
@@ -66,32 +66,10 @@ public final class StatementWriter {
                 ValueList.of(witnessed));
     }
 
-    /** The signature of this peer as a witness. */
-    public Struct witnessed(Hash lock) {
-        return Struct.of(
-                MoneyForms.WITNESS_SIGNATURE.shape(), signer.peerId(), signer.sign(hashes.witnessedLock(lock)));
-    }
-
     /** What this peer owes for a lock of its own. */
     public Struct receipt(Hash lock, long totalMicros) {
         Value total = new Value.Int(totalMicros);
         return Struct.of(MoneyForms.RECEIPT.shape(), lock, total, signer.sign(hashes.receipt(lock, total)));
-    }
-
-    /** Lets the meters of a lock of this peer's own sign totals up to a limit. */
-    public Struct away(Hash lock, long limitMicros, long untilSeconds, long servedSeconds, long aheadSeconds) {
-        Value limit = new Value.Int(limitMicros);
-        Value until = timestamp(untilSeconds);
-        Value served = new Value.Int(1000 * servedSeconds);
-        Value ahead = new Value.Int(1000 * aheadSeconds);
-        return Struct.of(
-                MoneyForms.AWAY.shape(),
-                lock,
-                limit,
-                until,
-                served,
-                ahead,
-                signer.sign(hashes.away(lock, limit, until, served, ahead)));
     }
 
     /** How long the machine of a lock that this peer provides for has run. */

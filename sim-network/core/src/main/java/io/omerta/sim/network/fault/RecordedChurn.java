@@ -30,12 +30,6 @@ public record RecordedChurn(
         hosts = hosts.stream().map(List::copyOf).toList();
     }
 
-    /** The first node follows the first host, and so on. */
-    public RecordedChurn(
-            long at, long duration, NodeSelector nodes, List<List<Session>> hosts, boolean loseDurableState) {
-        this(at, duration, nodes, hosts, loseDurableState, TraceHosts.IN_ORDER);
-    }
-
     /** The same for one replication, in which it is known which nodes are at which measured host. */
     public RecordedChurn on(NodePopulation population) {
         return new RecordedChurn(at, duration, nodes, hosts, loseDurableState, matching.on(population));
