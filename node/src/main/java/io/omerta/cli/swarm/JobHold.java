@@ -21,7 +21,7 @@ final class JobHold implements AutoCloseable {
     JobHold(Path socket, DeskClient first, JsonNode job) {
         thread = new Thread(
                 () -> {
-                    // A node of an earlier release holds no jobs.
+                    // A queued or detached job outlives its command.
                     if (job.path("held").asBoolean()) {
                         hold(socket, first, job.path("id").asText());
                     }

@@ -287,10 +287,6 @@ final class SwarmResults {
     }
 
     private static String cost(JsonNode view) {
-        String most = "at most " + view.path("credits_at_most").asText() + " credits";
-        if (!view.has("credits")) {
-            return most; // a node of an earlier version
-        }
         return view.path("credits").asText() + " credits"
                 + (view.path("settled").asBoolean() ? "" : " in receipts so far; a session is not closed yet");
     }
