@@ -3,7 +3,7 @@ package io.omerta.protocol.language.mutate;
 import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.language.syntax.Parser;
-import io.omerta.protocol.language.tree.ActorMember;
+import io.omerta.protocol.language.tree.ActorMember.Transition;
 import io.omerta.protocol.language.tree.Declaration;
 import io.omerta.protocol.language.tree.Event;
 import io.omerta.protocol.language.tree.Expression;
@@ -61,15 +61,40 @@ public final class Conditions {
 
     private void ofActor(Declaration.Actor actor) {
         String role = actor.name().text();
-        for (ActorMember member : actor.members()) {
-            if (member instanceof ActorMember.Transition transition) {
-                String owner = role + "." + transition.from().text() + " -> "
-                        + transition.to().text() + " " + words(transition.event());
-                List<Expression> guards = Mutants.guards(transition);
-                add(owner, Mutants.dropping(actor.span().source(), transition), guards, List.of(role));
-                guards.forEach(guard -> noteCalls(guard, role));
+        List<Transition> transitions = actor.members().items().stream()
+                .filter(Transition.class::isInstance)
+                .map(Transition.class::cast)
+                .toList();
+        for (Transition transition : transitions) {
+            String owner = role + "." + transition.from().text() + " -> "
+                    + transition.to().text() + " " + words(transition.event());
+            List<Expression> guards = Mutants.guards(transition);
+            // The checker refuses what follows "auto when true". In a loop that is wanted, since the step would never
+            // end.
+            List<Expression> kept =
+                    transition.event() instanceof Event.Auto && !isInLoop(transition, transitions) ? guards : List.of();
+            add(owner, Mutants.dropping(actor.span().source(), transition), guards, kept, List.of(role));
+            guards.forEach(guard -> noteCalls(guard, role));
+        }
+    }
+
+    /** Whether automatic transitions lead from its target back to its source. */
+    private static boolean isInLoop(Transition transition, List<Transition> all) {
+        Set<String> reached = new LinkedHashSet<>(List.of(transition.to().text()));
+        int before = 0;
+        while (reached.size() > before) {
+            before = reached.size();
+            for (Transition each : all) {
+                if (each.event() instanceof Event.Auto
+                        && reached.contains(each.from().text())) {
+                    reached.add(each.to().text());
+                    if (each.otherwise() != null) {
+                        reached.add(each.otherwise().to().text());
+                    }
+                }
             }
         }
+        return reached.contains(transition.from().text());
     }
 
     private void ofFunction(Declaration.Function function) {
@@ -78,6 +103,7 @@ public final class Conditions {
                 name,
                 Mutants.dropping(function.span().source(), function),
                 Mutants.expressions(function.body()),
+                List.of(),
                 List.copyOf(callingRoles.getOrDefault(name, new LinkedHashSet<>())));
     }
 
@@ -93,11 +119,13 @@ public final class Conditions {
         });
     }
 
-    private void add(String owner, List<Mutant> mutants, List<Expression> within, List<String> roles) {
-        List<Expression> acts = new ArrayList<>();
+    /** @param kept expressions that must stay in the text, as calls with an effect do */
+    private void add(
+            String owner, List<Mutant> mutants, List<Expression> within, List<Expression> kept, List<String> roles) {
+        List<Expression> staying = new ArrayList<>(kept);
         within.forEach(expression -> Subexpressions.walk(expression, part -> {
             if (acting.contains(callee(part))) {
-                acts.add(part);
+                staying.add(part);
             }
         }));
         for (Mutant mutant : mutants) {
@@ -105,10 +133,10 @@ public final class Conditions {
             if (!text.equals(mutant.replacement())) {
                 String name = owner + ": " + oneLine(text);
                 int number = namesakes.merge(mutant.path() + " " + name, 1, Integer::sum);
-                boolean isActing = acts.stream().anyMatch(call -> mutant.place().contains(call.span()));
+                boolean stays = staying.stream().anyMatch(part -> mutant.place().contains(part.span()));
                 conditions.add(new Condition(
                         number == 1 ? name : name + " [" + number + "]",
-                        isActing ? ignoringResult(mutant) : mutant,
+                        stays ? ignoringResult(mutant) : mutant,
                         roles));
             }
         }
