@@ -160,8 +160,8 @@ public final class FoundParts implements KnownReplications {
         boolean isComplete = places.size() >= header().replications();
         if (!theirs.equals(program) && !(isComplete && header().opensInOtherPrograms())) {
             throw new InvalidInputException(parts.get(0).file() + " was written by another build (" + theirs + ", not "
-                    + program + "), and only that build can merge its shards; use it, or rerun the study: omerta "
-                    + String.join(" ", header().command()));
+                    + program + "), and only that build can merge its shards; use it, or rerun the study: "
+                    + header().commandLine());
         }
     }
 
@@ -207,7 +207,7 @@ public final class FoundParts implements KnownReplications {
         String numbers = absent.stream().limit(MOST_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         return "those of shard " + numbers
                 + (absent.size() > MOST_NAMED ? " and " + (absent.size() - MOST_NAMED) + " more" : "")
-                + " of " + count + "; run them with: omerta " + String.join(" ", header().command()) + " --shard "
+                + " of " + count + "; run them with: " + header().commandLine() + " --shard "
                 + absent.first() + "/" + count;
     }
 

@@ -30,9 +30,10 @@ record RunNames(FoundParts found, List<PartReader> parts, StudyPlan plan, Consum
         Map<String, List<Place>> unassigned = new LinkedHashMap<>();
         for (PartReader part : parts) {
             Shard shard = Shard.parse(part.header().part());
-            part.keys().forEach(key -> unassigned
-                    .computeIfAbsent(key.run(), any -> new ArrayList<>())
-                    .add(new Place(shard, key.replication())));
+            part.keys()
+                    .forEach(key -> unassigned
+                            .computeIfAbsent(key.run(), any -> new ArrayList<>())
+                            .add(new Place(shard, key.replication())));
         }
         numbers.keySet().removeIf(run -> unassigned.remove(run) != null);
         Map<String, String> names = new LinkedHashMap<>();
@@ -87,7 +88,7 @@ record RunNames(FoundParts found, List<PartReader> parts, StudyPlan plan, Consum
 
     private InvalidInputException refusal() {
         return new InvalidInputException("commit " + found.header().program()
-                + " wrote these shards, and this version cannot tell which variant or point each result belongs to; merge them with that commit, or run the study again: omerta "
-                + String.join(" ", found.header().command()));
+                + " wrote these shards, and this version cannot tell which variant or point each result belongs to; merge them with that commit, or run the study again: "
+                + found.header().commandLine());
     }
 }

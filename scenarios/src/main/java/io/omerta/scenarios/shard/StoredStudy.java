@@ -55,7 +55,7 @@ public final class StoredStudy {
                         context,
                         startedMillis,
                         traces.size(),
-                        "omerta " + String.join(" ", header.command()),
+                        header.commandLine(),
                         TraceHash.ofRun(traces),
                         traces.stream().map(ReplicationRecord::trace).toList()),
                 "",

@@ -3,10 +3,12 @@ package io.omerta.scenarios.shard;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +72,11 @@ public record StudyHeader(
     /** What its parts consist of, in the plural. */
     public String tasks() {
         return command.contains("--mutate") ? "mutants" : "replications";
+    }
+
+    /** The command, to be copied into a shell. */
+    String commandLine() {
+        return command.stream().map(RunCommandLine::quoted).collect(Collectors.joining(" ", "omerta ", ""));
     }
 
     String toLine() {
