@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code suite --mutate} on a user's own protocol. */
 class MutatedSuiteTest {
-    private static final String PROTOCOL =
-            """
+    private static final String PROTOCOL = """
             transaction bank "Bank" "Pays small amounts"
             imports limits
             parameters (
@@ -72,15 +71,13 @@ class MutatedSuiteTest {
             )
             invariant Covered ( ALL(Bank, b => b.paid == null or b.paid <= 100) )
             """;
-    private static final String LIMITS =
-            """
+    private static final String LIMITS = """
             function IS_ALLOWED(amount uint) -> bool (
                 RETURN amount <= 100 # what the bank has
                     and amount != 13
             )
             """;
-    private static final String ATTACK =
-            """
+    private static final String ATTACK = """
             schema_version: 3
             name: overdraw
             replications: 1
@@ -218,11 +215,41 @@ class MutatedSuiteTest {
     }
 
     @Test
+    void aGuardBeforeAnotherAutomaticTransitionIsTriedUnlessItEndsALoop() throws IOException {
+        Files.writeString(
+                folder.resolve("bank.omt"),
+                PROTOCOL.replace("state PAID terminal", "state PAID terminal state WEIGHING state CAPPING")
+                        .replace("OPEN -> PAID on WITHDRAW when IS_ALLOWED(message.amount)", """
+                                WEIGHING -> CAPPING auto when paid > 1000
+                                WEIGHING -> PAID auto when paid <= 100
+                                WEIGHING -> REFUSED auto ( paid = 0 )
+                                CAPPING -> WEIGHING auto ( paid = 1000 )
+                                OPEN -> WEIGHING on WITHDRAW when message.amount != 13"""));
+
+        assertEquals(0, mutate("--mutants", "Bank.WEIGHING"), transcript.out() + transcript.err());
+        assertEquals(
+                Map.of(
+                        "../bank.omt Bank.WEIGHING -> CAPPING auto: paid > 1000", "does_not_compile 0",
+                        "../bank.omt Bank.WEIGHING -> PAID auto: paid <= 100", "noticed"),
+                statuses());
+    }
+
+    @Test
+    void aSuiteWhoseInvariantNothingTouchesIsRefusedWithTheCause() throws IOException {
+        Files.writeString(folder.resolve("bank.omt"), PROTOCOL.replace("paid = 0", ""));
+
+        assertEquals(3, mutate(), transcript.out());
+        assertTrue(transcript.err().contains("no honest step touched a state or variable"), transcript.err());
+    }
+
+    @Test
     void mergedShardsGiveWhatOneRunGives() throws IOException {
         Path suite = Files.writeString(
                 folder.resolve("all.yaml"),
                 "schema_version: 2\nname: all\ntitle: All\nsuite: [attacks/overdraw.yaml]\n");
-        String[] command = {"suite", suite.toString(), "--mutate", "--mutants", "Bank.", "--mutants", "limits"};
+        String[] command = {
+            "suite", suite.toString(), "--mutate", "--mutants", "Bank.OPEN -> PAID", "--mutants", "limits"
+        };
         assertEquals(1, omerta(Stream.of(command)), transcript.err());
         String whole = read("mutants.json");
 
@@ -237,6 +264,9 @@ class MutatedSuiteTest {
         }
         assertEquals(3, omerta(Stream.of("merge", parts)));
         assertTrue(transcript.err().contains("2 of 4 mutants are missing"), transcript.err());
+        assertTrue(
+                transcript.err().contains("--mutants 'Bank.OPEN -> PAID' --mutants limits --shard 2/2"),
+                transcript.err());
         assertEquals(0, omerta(Stream.concat(Stream.of(command), Stream.of("--shard", "2/2"))), transcript.err());
         Files.delete(folder.resolve("out/latest/mutants.json"));
 

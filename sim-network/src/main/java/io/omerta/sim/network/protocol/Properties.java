@@ -207,7 +207,13 @@ final class Properties {
                 "protocol." + model.name(),
                 statement,
                 violations == 0,
-                violations == 0 ? checked + " checks" : Findings.text(violations, checked, first),
+                violations == 0 ? checksText(model, checked) : Findings.text(violations, checked, first),
                 checked > 0);
+    }
+
+    private static String checksText(PropertyModel model, long checked) {
+        return checked == 0 && model.deadline() == null
+                ? "0 checks, since no honest step touched a state or variable that it reads; add a call that leads to one"
+                : checked + " checks";
     }
 }
