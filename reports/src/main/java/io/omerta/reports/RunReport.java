@@ -88,6 +88,7 @@ public final class RunReport {
                             tables,
                             Stream.of(
                                     "summary.json",
+                                    "mutants.json",
                                     ResultFile.NAME,
                                     "manifest.json",
                                     "scenario.resolved.yaml",

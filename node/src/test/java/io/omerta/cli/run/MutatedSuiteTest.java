@@ -148,6 +148,8 @@ class MutatedSuiteTest {
         assertTrue(out.contains("7 mutants: 2 noticed, 2 survived, 1 hung, 1 did not compile, 1 in roles"), out);
         assertTrue(out.contains("mutated files: ../bank.omt, ../limits.omt\nroles that never ran: bank Auditor"), out);
         assertTrue(read("index.html").contains("limits.omt:3"));
+        assertFalse(read("index.html").matches("(?s).*\\b0 (replications|completed).*"));
+        assertTrue(read("index.html").contains("href=\"mutants.json\""));
         assertTrue(read("junit.xml").contains("failures=\"2\""));
         assertTrue(read("junit.xml").contains("limits.omt:3:13"));
         JsonNode last = json("results.sarif").at("/runs/0/results/2/locations/0/physicalLocation");

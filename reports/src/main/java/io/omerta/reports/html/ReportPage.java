@@ -287,13 +287,13 @@ public final class ReportPage {
         }
         RunResult.Manifest manifest = result.manifest();
         int replications = manifest.replicationTraces().size();
+        String counted = replications + (replications == 1 ? " replication" : " replications");
         html.element(
                         "p",
                         String.format(
                                 Locale.ROOT,
-                                "%d %s · seed %d · started %s · took %.1f s",
-                                replications,
-                                replications == 1 ? "replication" : "replications",
+                                "%sseed %d · started %s · took %.1f s",
+                                manifest.replications() == 0 ? "" : counted + " · ",
                                 manifest.seed(),
                                 manifest.startedAt(),
                                 manifest.wallSeconds()),

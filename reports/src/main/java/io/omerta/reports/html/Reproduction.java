@@ -31,7 +31,9 @@ final class Reproduction {
         facts();
         pairs("Input files (SHA-256)", "File", "SHA-256", manifest.inputs());
         pairs("Dependencies", "Library", "Version", manifest.dependencies());
-        replications();
+        if (manifest.replications() > 0) {
+            replications();
+        }
         html.closeLine();
         html.open("section", "id", "scenario", "aria-labelledby", "scenario-heading");
         html.element("h2", "Scenario as run", "id", "scenario-heading").raw("\n");
@@ -44,9 +46,11 @@ final class Reproduction {
         html.open("dl").raw("\n");
         code("Trace SHA-256", manifest.traceSha256());
         code("Seed", Long.toString(manifest.seed()));
-        fact(
-                "Replications",
-                manifest.replicationTraces().size() + " completed of " + manifest.replications() + " requested");
+        if (manifest.replications() > 0) {
+            fact(
+                    "Replications",
+                    manifest.replicationTraces().size() + " completed of " + manifest.replications() + " requested");
+        }
         String version = manifest.dependencies().get("omerta");
         if (version != null) {
             fact("Omerta", version);
