@@ -37,11 +37,7 @@ final class Cut {
             rows.add(new BaseDocument.Row(
                     name, last(ledger, name), micros - reserve, reserve, grants.hadMicros(name), owed));
         }
-        List<BaseDocument.Open> open = books.locks().stream()
-                .filter(each -> each.confirmed.counts && each.confirmed.paidMicros < each.confirmed.capMicros)
-                .map(each ->
-                        new BaseDocument.Open(each.lock.signed(), each.confirmed.paidMicros, each.confirmed.capMicros))
-                .toList();
+        List<BaseDocument.Open> open = openLocks(ledger);
         int days = (int) (ledger.terms().graceSeconds() / OldTerms.DAY);
         BaseDocument base = new BaseDocument(
                 ledger.self().peerId(),
@@ -56,6 +52,35 @@ final class Cut {
             throw new ImportException(
                     "a base of " + rows.size() + " accounts and " + open.size() + " open locks exceeds a limit", e);
         }
+    }
+
+    /**
+     * A lock whose last claim came too late holds that amount for ever, and a jury may have added it to the payee's balance instead. So
+     * such a lock stays open only for as much as the books would otherwise lack of the network's money.
+     */
+    private static List<BaseDocument.Open> openLocks(OldLedger ledger) {
+        Books books = ledger.books();
+        List<HeardLock> holding = books.locks().stream()
+                .filter(each -> each.confirmed.counts && heldMicros(each) > 0)
+                .toList();
+        long excess =
+                books.accounts().stream().mapToLong(books::confirmedMicros).sum()
+                        + holding.stream().mapToLong(Cut::heldMicros).sum()
+                        - ledger.terms().totalMicros();
+        List<BaseDocument.Open> open = new ArrayList<>();
+        for (HeardLock each : holding) {
+            long corrected = each.confirmed.isOver ? Math.clamp(excess, 0, heldMicros(each)) : 0;
+            excess -= corrected;
+            if (corrected < heldMicros(each)) {
+                open.add(new BaseDocument.Open(
+                        each.lock.signed(), each.confirmed.paidMicros + corrected, each.confirmed.capMicros));
+            }
+        }
+        return open;
+    }
+
+    private static long heldMicros(HeardLock lock) {
+        return lock.confirmed.capMicros - lock.confirmed.paidMicros;
     }
 
     private static Hash last(OldLedger ledger, PeerId name) {

@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the members of a network of protocol v1 or v2 agreed on.
@@ -86,6 +87,13 @@ record OldTerms(
                 .elements(Struct.class)
                 .forEach(pair -> amounts.put((PeerId) pair.get(0), Fields.micros(Fields.number(pair.get(1)))));
         return amounts;
+    }
+
+    /** All money of the network. */
+    long totalMicros() {
+        return Stream.concat(accountsMicros.values().stream(), carriedMicros.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     long foundingMicros(PeerId account) {

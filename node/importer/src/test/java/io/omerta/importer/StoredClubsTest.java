@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -34,6 +35,34 @@ class StoredClubsTest {
     @CsvFileSource(resources = "clubs/balances.csv", numLinesToSkip = 1)
     void theChainAndAllBalancesAreThoseOfTheRunningNode(String name, String head, Long ownMicros, String balances)
             throws IOException {
+        Member member = read(name);
+        Importer importer = member.importer();
+        BaseDocument base = importer.base(Membership.NONE, Map.of()).document();
+        Carried.OldBalance own = importer.carried(base, false).old();
+
+        assertEquals(head, importer.result().chain().headHash().toHex().substring(0, 16));
+        assertEquals(ownMicros, own == null ? null : own.micros());
+        assertEquals(balances, member.balances(base));
+    }
+
+    /** The steward heard a closing too late, so its lock still holds 3.016041 credits. A jury has then added them to the payee's balance. */
+    @Test
+    void whatAJuryHasAddedForALockIsNotPaidAgain() throws IOException {
+        Member steward = read("8672558196535422570-0-27215");
+
+        BaseDocument base = steward.importer().base(Membership.NONE, Map.of()).document();
+
+        assertEquals("89236668 1179999 483333 5600000 3500000", steward.balances(base));
+        assertEquals(List.of(), base.locks());
+    }
+
+    private record Member(Importer importer, List<Signer> club) {
+        String balances(BaseDocument base) {
+            return club.stream().map(member -> balance(base, member.peerId())).collect(Collectors.joining(" "));
+        }
+    }
+
+    private static Member read(String name) throws IOException {
         try (DataInputStream file = new DataInputStream(new BufferedInputStream(
                 new GZIPInputStream(StoredClubsTest.class.getResourceAsStream("clubs/" + name + ".gz"))))) {
             long seed = file.readLong();
@@ -54,19 +83,7 @@ class StoredClubsTest {
             for (int left = file.readInt(); left > 0; left--) {
                 journal.add(file.readNBytes(file.readInt()));
             }
-
-            Importer importer = Importer.read(self, first, terms, journal);
-            BaseDocument base = importer.base(Membership.NONE, Map.of()).document();
-            Carried.OldBalance own = importer.carried(base, false).old();
-
-            assertEquals(head, importer.result().chain().headHash().toHex().substring(0, 16));
-            assertEquals(ownMicros, own == null ? null : own.micros());
-            assertEquals(
-                    balances,
-                    signers.stream()
-                            .limit(size)
-                            .map(member -> balance(base, member.peerId()))
-                            .collect(Collectors.joining(" ")));
+            return new Member(Importer.read(self, first, terms, journal), signers.subList(0, size));
         }
     }
 
