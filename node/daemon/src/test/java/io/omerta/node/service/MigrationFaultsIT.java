@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A kill, a power failure and a full disk at each write of an import and of the switch that follows it. {@code -Domerta.faults.stride=5}
@@ -25,10 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 class MigrationFaultsIT {
     private static final int STRIDE = Integer.getInteger("omerta.faults.stride", 1);
 
-    @Test
-    void theNextStartCompletesTheImport(@TempDir Path temporary) throws Exception {
-        NodeFolder folder = prepare(temporary.toRealPath().resolve("faulty"));
-        NodeFolder undisturbed = prepare(temporary.resolve("undisturbed"));
+    /** Ann has an open rental and the terms of v2. Cat has a payment after her cut, and has fetched the base with release 0.5. */
+    @ParameterizedTest
+    @CsvSource({"ann, false", "cat, true"})
+    void theNextStartCompletesTheImport(String name, boolean hasBase, @TempDir Path temporary) throws Exception {
+        NodeFolder folder = prepare(temporary.toRealPath().resolve("faulty"), name, hasBase);
+        NodeFolder undisturbed = prepare(temporary.resolve("undisturbed"), name, hasBase);
         List<String> old = entries(undisturbed.journal());
         run(undisturbed);
         assertEquals(old, entries(undisturbed.root().resolve("journal.v2")));
@@ -46,31 +51,45 @@ class MigrationFaultsIT {
         assertTrue(states >= 15 / STRIDE && full >= 10 / STRIDE, states + " states, " + full + " full disks");
     }
 
-    /** Cat of release 0.5 has a payment after her cut, and has fetched the base. */
-    private static NodeFolder prepare(Path root) throws IOException {
+    private static NodeFolder prepare(Path root, String name, boolean hasBase) throws IOException {
         StoredFolders.unpack("release-0.5", root);
-        for (String file : List.of("base", "terms")) {
+        Path folder = root.resolve("v2/" + name);
+        for (String file : hasBase ? List.of("base", "terms") : List.<String>of()) {
             Files.copy(
-                    root.resolve("migrated/cat/" + file),
-                    root.resolve("v2/cat/" + file),
+                    root.resolve("migrated/" + name + "/" + file),
+                    folder.resolve(file),
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        return new NodeFolder(root.resolve("v2/cat"));
+        return new NodeFolder(folder);
     }
 
     private static void run(NodeFolder folder) throws IOException {
         new FolderImport(folder, (char[]) null).run(warning -> {});
     }
 
-    private static List<Object> state(NodeFolder folder) {
+    private static List<Object> state(NodeFolder folder) throws IOException {
         MigrationFiles files = new MigrationFiles(folder);
         return List.of(
                 entries(folder.journal()),
                 entries(files.formerJournal()),
                 entries(folder.terms()),
                 files.past(),
-                files.carried().deals(),
-                files.carried().trust());
+                bills(folder),
+                files.hasSwitched()
+                        ? List.of(files.carried().deals(), files.carried().trust())
+                        : List.of());
+    }
+
+    private static List<String> bills(NodeFolder folder) throws IOException {
+        List<String> bills = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder.root())) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".bill"))
+                    .sorted()
+                    .toList()) {
+                bills.add(Files.readString(file));
+            }
+        }
+        return bills;
     }
 
     private static List<String> entries(Path journal) {
