@@ -3,8 +3,8 @@ schema_version: 3
 name: v3-attacks
 title: Five years under each attack on the market
 description: |
-  Attackers connect to all 100 members, and attack from day 730. Their parameters are those that searches found against
-  protocol v2 (../market), scaled to this grant and membership.
+  Attackers connect to all 100 members, and attack from day 730. Their parameters come from searches in another
+  market, and are scaled to this grant and membership.
 seed: 3001
 replications: 5
 economy:

@@ -73,8 +73,9 @@ class RemovedNamesTest {
                 walk(kind.schema(), name, path, found);
             });
         } else if (schema instanceof ChoiceSchema<?> choice) {
-            choice.options().keySet().forEach(word -> RemovedNames.value(path, word)
-                    .ifPresent(found::add));
+            choice.options()
+                    .keySet()
+                    .forEach(word -> RemovedNames.value(path, word).ifPresent(found::add));
         } else if (schema instanceof IntegerSchema number) {
             RemovedNames.value(path, Long.toString(number.min())).ifPresent(found::add);
         } else {
@@ -138,10 +139,7 @@ class RemovedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             workload.knowledge=given                                     | as live ones do
             workload.version=2                                           | only protocol v3
             workload.type=payments                                       | "plan" for attacks on money
@@ -167,10 +165,17 @@ class RemovedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"list ../scenarios/network", "schema", "explain workload", "explain economy", "suite --help"})
+    @CsvSource({
+        "list ../scenarios/network",
+        "schema",
+        "explain schema_version",
+        "explain workload",
+        "explain economy",
+        "suite --help"
+    })
     void listsAndKeysDescribeThePresentProtocolAlone(String command) {
         Pattern earlier = Pattern.compile(
-                "(?i)(frozen|(?<!/)\\bv[12]\\b(?!\\.\\d)|(?:schema_|protocol )version [12]|treasury).{0,60}");
+                "(?i)(frozen|(?<!/)\\bv[12]\\b(?!\\.\\d)|(?:schema_|protocol )version:? [12]|From schema_version|treasury).{0,60}");
 
         assertEquals(
                 List.of(),
@@ -196,10 +201,7 @@ class RemovedNamesTest {
 
     /** The last is what release 0.5 has written out for protocol v3. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             02.Consumer.SETTLED                                         | 3 | nodes run "02@3"
             00@2.Consumer.LOCKED, 02@2.Consumer.PAID                    | 3 | nodes run "02@3"
             00@2.Consumer.LOCKED                                        | 0 | valid
@@ -212,6 +214,24 @@ class RemovedNamesTest {
         String message = omerta(status, "validate", "../scenarios/protocol/happy-path.yaml", "--set", agents);
 
         assertTrue(message.contains(said), message);
+    }
+
+    @Test
+    void aFileWithoutAVersionIsToldThePresentOne() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("new.yaml"),
+                "duration: 5 s\nnetwork: {preset: omerta, nodes: 3}\nworkload: {type: ping}");
+
+        String message = omerta(3, "validate", file.toString());
+
+        assertTrue(message.contains("add \"schema_version: 3\""), message);
+    }
+
+    @Test
+    void aJobsRemovedOptionIsNotTakenForAMisspelling() {
+        String message = omerta(3, "swarm", "run", "--exclude-ignored", "--", "true");
+
+        assertTrue(message.contains("was removed: leave it out"), message);
     }
 
     @Test

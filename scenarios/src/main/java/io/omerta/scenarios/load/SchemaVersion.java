@@ -13,7 +13,7 @@ final class SchemaVersion {
 
     static final Key<Long> KEY = Key.required(
             "schema_version",
-            new IntegerSchema(1, PRESENT),
+            new IntegerSchema(1, PRESENT, PRESENT),
             "Version of the file format: 3. Files with 1 or 2 are read as 3.");
 
     private SchemaVersion() {}

@@ -23,7 +23,7 @@ public final class SteeredTraderKinds implements TraderKinds {
         return List.of(
                 new Kind<>(
                         "llm",
-                        "A language model sets the group's strategy from its figures; agents.conversations names the cassette. From schema_version 3.",
+                        "A language model sets the group's strategy from its figures; agents.conversations names the cassette.",
                         ObjectSchema.of(
                                         "llm",
                                         keys(ConversationsSchema.MIND.schema().keys()),
@@ -35,7 +35,7 @@ public final class SteeredTraderKinds implements TraderKinds {
                                 .checking(ConversationsSchema::checkTemperature)),
                 Kind.of(
                         ProgramSpec.TYPE,
-                        "Your own program, in any language, sets the group's strategy from its figures. From schema_version 3.",
+                        "Your own program, in any language, sets the group's strategy from its figures.",
                         keys(ProgramKinds.COMMAND_KEYS),
                         fields -> new SteeredTrader.ByProgram(
                                 ProgramKinds.command(fields),

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param min smallest allowed
  * @param max largest allowed
+ * @param suggested the example in messages
  */
-public record IntegerSchema(long min, long max) implements SchemaNode<Long> {
+public record IntegerSchema(long min, long max, long suggested) implements SchemaNode<Long> {
+    /** Suggests the smallest positive number. */
+    public IntegerSchema(long min, long max) {
+        this(min, max, Math.max(min, 1));
+    }
+
     @Override
     public @Nullable Bound<Long> read(YamlNode node, Reading reading) {
         if (!(node instanceof YamlNode.Scalar scalar) || !scalar.isNumber()) {
@@ -74,6 +80,6 @@ public record IntegerSchema(long min, long max) implements SchemaNode<Long> {
 
     @Override
     public String example() {
-        return Long.toString(Math.max(min, 1));
+        return Long.toString(suggested);
     }
 }
