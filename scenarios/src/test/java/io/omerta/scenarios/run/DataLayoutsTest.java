@@ -66,11 +66,7 @@ class DataLayoutsTest {
 
     /** Each has four nodes once the scenario has the key that the refusal names. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             caller,callee / anna,ben / ben,carl / carl,dora ! f:1 ... header or data: "caller", "callee" ... columns: {from: "caller", to: "callee"} ! columns: {from: caller, to: callee}
             anna,ben / ben,carl / carl,dora ! header or data: "anna", "ben" ... header: false ! header: false
             node_1,node_2 / node_2,node_3 / node_3,node_4 ! header: false ! header: false
@@ -88,11 +84,7 @@ class DataLayoutsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             from,to / a,b / b,c / Total,2 ! f:4 ... summary or data
             From:,Oslo,To:,Lima / from,to,day,week / a,b,1,1 ! f:2: both this row and line 1 may be the header
             from,to,remark / a,b,"new / b,c,old / c,d,old ! f:2: a quote is never closed
@@ -148,6 +140,18 @@ class DataLayoutsTest {
                 70 + 90,
                 value(data.run("preset: omerta, nodes: 2", "workload.arrivals=periodic", CHURN), "network.sent"),
                 1);
+    }
+
+    @Test
+    void aRateOrShareInAnEdgeListWithoutAHeaderIsNotLeftOut() {
+        data.write("f", "p,q,4 ms,9 kbit/s,100 %");
+
+        data.assertRefused("\"column 5\" may hold it ... columns: {loss: NAME}", preset("topology: f"));
+        data.assertRefused(
+                "\"column 4\" may hold it ... columns: {bandwidth: NAME}",
+                preset("topology: f, columns: {loss: column 5}"));
+        String named = preset("topology: f, columns: {loss: column 5, bandwidth: column 4}");
+        assertEquals(0, DataRuns.value(data.run(named), "ping.delivered"));
     }
 
     @Test

@@ -99,23 +99,25 @@ class DataTablesTest {
 
     @Test
     void everyKindOfTableMeansTheSameHoweverItIsSaved() {
-        assertAllFormsAgree("t.csv", "host,upload_mbps,loss % / lima,2.5,0.5 / pune,40,1", () -> data.load(HOSTS)
-                .subject());
-        assertAllFormsAgree("t.csv", "source,target,since / lima,pune,2019 / oslo,pune,2021", () -> data.load(LINKS)
-                .subject());
+        assertAllFormsAgree(
+                "t.csv",
+                "host,upload_mbps,loss % / lima,2.5,0.5 / pune,40,1",
+                () -> data.load(HOSTS).subject());
+        assertAllFormsAgree(
+                "t.csv",
+                "source,target,since / lima,pune,2019 / oslo,pune,2021",
+                () -> data.load(LINKS).subject());
         assertAllFormsAgree("t.csv", "host,start_s,duration_s / lima,1.5,20 / pune,4,30", () -> sessions(""));
         assertAllFormsAgree(
                 "d.csv", "host_" + MATRIX, () -> data.load(network("")).subject());
-        assertAllFormsAgree("d.csv", "from,to,delay_us / a,b,20.5 / a,c,40 / b,c,61", () -> data.load(network(""))
-                .subject());
+        assertAllFormsAgree(
+                "d.csv",
+                "from,to,delay_us / a,b,20.5 / a,c,40 / b,c,61",
+                () -> data.load(network("")).subject());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             src,dst,min,avg,max / a,b,3,7,9 ! unit: ms ! 7
             src,dst,min,avg,max / a,b,3,7,9 ! unit: ms, columns: {delay: max} ! 9
             src,dst,length_km,meanLatencyMs / a,b,900,7 ! `` ! 7
@@ -124,7 +126,12 @@ class DataTablesTest {
             from,to,latency / a,b,0.21 ! unit: s ! 210
             from,to,latency_ms_us / a,b,210 ! unit: ms ! 210
             from,to,"RTT ms (60 s average)" / a,b,210 ! unit: ms, columns: {delay: RTT ms (60 s average)} ! 210
-            rtt_us,a,b / a,0,7000 / b,7000,0 ! `` ! 7
+            delay_us,a,b / a,0,7000 / b,7000,0 ! `` ! 7
+            from,to,Latency US / a,b,35 ! unit: ms ! 35
+            from,to,delay_us_west / a,b,35 ! unit: ms, columns: {delay: delay_us_west} ! 35
+            from,to,wire (us) / a,b,7000 ! columns: {delay: wire} ! 7
+            from,to,p99_us / a,b,7000 ! columns: {delay: p99} ! 7
+            FROM,TO,ONE_WAY_DELAY_US / a,b,7000 ! `` ! 7
             von;nach;Laufzeit / a;b;1.250 ! unit: ms, decimal: comma, columns: {from: von, to: nach, delay: Laufzeit} ! 1250
             from;to;delay_ms / a;b;1,250 / b;a;1,5 ! `` ! 1.25
             from,to,delay_ms / a,b,"1,330.25" ! `` ! 1330.25
@@ -151,11 +158,7 @@ class DataTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             from,to,km / a,b,900 ! `` ! line 1 ... "km" ... columns: {delay: NAME}
             from,to,km / a,b,900 ! columns: {delay: km} ! not a unit of delay
             from,to,min,max / a,b,1,2 ! `` ! columns: {delay: NAME}
@@ -170,6 +173,14 @@ class DataTablesTest {
             from,to,"RTT (60 s average)" / a,b,210 ! columns: {delay: RTT (60 s average)} ! has no unit
             from,to,rtt_min / a,b,210 ! columns: {delay: rtt_min} ! has no unit
             from,to,rtt_ms / a,b,1 ! `` ! "rtt_ms" contradicts measured: one-way
+            rtt_us,a,b / a,0,7000 / b,7000,0 ! `` ! the corner "rtt_us" contradicts measured: one-way
+            Ping (ms),a,b / a,0,9 / b,9,0 ! `` ! the corner "Ping (ms)" contradicts measured: one-way
+            from,to,Latency US / a,b,35 ! `` ! "Latency US" has no unit ... unit: ms
+            from,to,delay_eu_us / a,b,35 ! columns: {delay: delay_eu_us} ! has no unit
+            US,a,b / a,0,35 / b,35,0 ! `` ! has no unit ... unit: ms
+            us-west,a,b / a,0,35 / b,35,0 ! `` ! has no unit ... unit: ms
+            Anna's delays,a,b / a,0,35 / b,35,0 ! `` ! has no unit ... unit: ms
+            from,to,delay_ms / a,b,5 / %c,b,4 ! `` ! line 3 ... a comment or data ... a blank after the %
             von;nach;Laufzeit / a;b;1 ! unit: ms ! header or data ... columns: {from: "von", to: "nach", delay: "Laufzeit"}
             a,b,5,20 / a,c,5,40 ! unit: ms ! no header ... columns: {from: NAME, to: NAME}
             from,to,delay_us / a,b,1 ! unit: ms ! is in us, but the scenario says ms
@@ -188,11 +199,7 @@ class DataTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             host,upload / lima,20 ! t.csv:2 ... "20" ... rate_unit
             host,loss / lima,0.5 ! t.csv:2 ... has no unit ... loss_unit: percent
             host,loss (fraction) / lima,5 ! t.csv:2 ... out of range
@@ -201,6 +208,8 @@ class DataTablesTest {
             host,upload,max_download / lima,1 Mbit/s,2 Mbit/s ! "max_download" may hold it ... host_columns: {download: none}
             host,loss / Lima,0.1 ! "Lima" and "lima"
             host,loss / lina,0.1 ! did you mean "lima"
+            host,upload,packets dropped / lima,1 Mbit/s,4 % ! "packets dropped" may hold it ... host_columns: {loss: NAME}
+            host,loss,rate / lima,4 %,1 Mbit/s ! "rate" may hold it ... host_columns: {bandwidth: NAME}
             """)
     void wrongHostsAreRefused(String table, String message) {
         data.write("t.csv", table);
@@ -287,11 +296,7 @@ class DataTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             from,to,delay_ms / 2,0,90 / 2,1,90 / 0,1,6 ! 0 1
             from,to,delay_ms / c,a,90 / c,b,90 / a,b,6 ! from,to / a,b
             from,to,delay_ms / c,a,90 / c,b,90 / a,b,6 ! graph [ node [ id 0 label "a" ] node [ id 1 label "b" ] edge [ source 0 target 1 ] ]
@@ -309,11 +314,7 @@ class DataTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             h 2 0 60 120 180 ! unit: s
             duration,peer_id,start / 60,h,0 / 60,h,120 ! unit: s
             host,start (min),end (min) / h,2,3 / h,0,1 ! ``
@@ -331,11 +332,7 @@ class DataTablesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
             h,900,950 / g,500,560 ! t.csv:2: the trace lies outside the run ... origin: first
             h,1650000000000,1650000060000 ! t.csv:1 ... unit: ms
             host,start,end / h,01/02/2024,02/02/2024 ! t.csv:2: "01/02/2024" is not a time

@@ -115,6 +115,7 @@ final class DelayMatrix {
         }
         Heading corner =
                 Heading.of(header != null && header.fields().size() == columns.length ? header.field(names) : "");
+        DelayTable.refuseContradiction("the corner", corner, "the corner", options, sheet.line());
         Values values = sheet.times("delay", corner.unit() != null ? corner : Heading.of(""));
         DelayTable.limit(hosts.size());
         double[] delays = new double[hosts.size() * hosts.size()];

@@ -50,7 +50,11 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
         }
     }
 
-    record Options(TableOptions table, boolean roundTrip, @Nullable Repeated repeated, @Nullable Gaps gaps) {}
+    record Options(
+            TableOptions table,
+            boolean roundTrip,
+            @Nullable Repeated repeated,
+            @Nullable Gaps gaps) {}
 
     /**
      * Reads a table, in which every pair of different hosts then has a delay.
@@ -104,13 +108,9 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
         PairColumns ends = PairColumns.ends(sheet, notes);
         int column = sheet.require(Role.DELAY)[0];
         Heading heading = sheet.headings().get(column);
-        if (!sheet.options().names(Role.DELAY)
-                && heading.is(options.roundTrip() ? ".*(oneway|owd).*" : ".*(rtt|ping|roundtrip).*")) {
-            throw new DataError(
-                    sheet.line(),
-                    "the name of the column " + FileNotes.quote(heading.text()) + " contradicts measured: "
-                            + (options.roundTrip() ? "round-trip" : "one-way"),
-                    "correct measured, or confirm it with columns: {delay: " + FileNotes.quote(heading.text()) + "}");
+        if (!sheet.options().names(Role.DELAY)) {
+            String remedy = "confirm it with columns: {delay: " + FileNotes.quote(heading.text()) + "}";
+            refuseContradiction("the name of the column", heading, remedy, options, sheet.line());
         }
         HostNames hosts = hosts(sheet, ends);
         Values values = sheet.times("delay", heading);
@@ -153,6 +153,17 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
                 each -> each.namesLoss() || each.namesRate(),
                 "a table of delays gives delays only: read it with preset.topology for the loss and bandwidth of pairs");
         return new DelayTable(hosts.names(), delays, List.of());
+    }
+
+    /** Round trips are halved, so a wrong {@code measured} is off by a factor of two. */
+    static void refuseContradiction(String what, Heading heading, String remedy, Options options, long line) {
+        if (heading.is(options.roundTrip() ? ".*(oneway|owd).*" : ".*(rtt|ping|roundtrip).*")) {
+            throw new DataError(
+                    line,
+                    what + " " + FileNotes.quote(heading.text()) + " contradicts measured: "
+                            + (options.roundTrip() ? "round-trip" : "one-way"),
+                    "correct measured, or " + remedy);
+        }
     }
 
     private static HostNames hosts(Sheet sheet, PairColumns ends) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,15 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param words in lower case, without units
  * @param unit null unless it has exactly one; in "60 s average" the unit is not that of the column
  */
-public record Heading(String text, List<String> words, @Nullable Unit unit) {
+public record Heading(
+        String text, List<String> words, @Nullable Unit unit) {
     private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}]+(?i:/s(ec)?\\b)?|%");
     private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|/");
     private static final Pattern GLUED = Pattern.compile("(?i)(rtt|delay|latency)(ms|us|ns)\\b");
     private static final Pattern PER_SECOND = Pattern.compile("(?i)(bits?|bytes?)[ _](per[ _])?s(ec|econd)?\\b");
+    private static final Pattern GENITIVE = Pattern.compile("(?i)(?<=\\p{L})['\u2019]s\\b");
+    private static final Pattern BRACKETED_US = Pattern.compile("(?i)[(\\[] *us *[)\\]]");
+    private static final String WORDS_OF_TIMES = "(?i)in|min|max|p\\d+|one|way|round|trip";
 
     public static Heading of(String text) {
-        String plain =
-                PER_SECOND.matcher(GLUED.matcher(text).replaceAll("$1 $2")).replaceAll("$1/s");
+        String spaced = GLUED.matcher(GENITIVE.matcher(text).replaceAll("")).replaceAll("$1 $2");
+        String plain = PER_SECOND.matcher(spaced).replaceAll("$1/s");
         List<String> words = new ArrayList<>();
         TOKEN.matcher(plain)
                 .results()
@@ -34,17 +39,31 @@ public record Heading(String text, List<String> words, @Nullable Unit unit) {
                 new Heading(text, lower(words), null).has("start|end|from|until|duration|length|uptime|time");
         List<String> others = new ArrayList<>();
         List<Unit> units = new ArrayList<>();
-        boolean counted = false;
+        boolean isDoubtful = false;
         for (int i = 0; i < words.size(); i++) {
             Unit unit = words.get(i).equalsIgnoreCase("min") && !hasMinutes ? null : Unit.of(words.get(i));
             if (unit == null) {
                 others.add(words.get(i));
             } else {
                 units.add(unit);
-                counted |= i > 0 && Numbers.isQuantity(words.get(i - 1));
+                isDoubtful |= (i > 0 && Numbers.isQuantity(words.get(i - 1))) || mayBePlace(text, words, i);
             }
         }
-        return new Heading(text, lower(others), units.size() == 1 && !counted ? units.get(0) : null);
+        return new Heading(text, lower(others), units.size() == 1 && !isDoubtful ? units.get(0) : null);
+    }
+
+    /** "us" is also a country, as in "Latency US" and "rtt_us_east". It is a unit in brackets, or among words that name only a time. */
+    private static boolean mayBePlace(String text, List<String> words, int index) {
+        String word = words.get(index);
+        if (!word.equalsIgnoreCase("us") || BRACKETED_US.matcher(text).find()) {
+            return false;
+        }
+        boolean standsOut = word.equals("US") && (words.size() == 1 || !text.equals(text.toUpperCase(Locale.ROOT)));
+        return standsOut
+                || words.stream()
+                        .filter(other -> !other.equals(word) && !other.matches(WORDS_OF_TIMES))
+                        .map(other -> new Heading(other, lower(List.of(other)), null))
+                        .anyMatch(other -> Stream.of(Role.values()).noneMatch(role -> role.isNameOf(other)));
     }
 
     private static List<String> lower(List<String> words) {
@@ -78,11 +97,12 @@ public record Heading(String text, List<String> words, @Nullable Unit unit) {
     }
 
     public boolean namesLoss() {
-        return has("loss|packetloss|lossrate|plr");
+        return has("loss|packetloss|lossrate|plr|drops?|dropped|droprate");
     }
 
     public boolean namesRate() {
         return has("bandwidth|bandwidthup|bandwidthdown|bw|capacity|speed|throughput|upload|download|uplink|downlink")
+                || is("(bit|data|link)?rate")
                 || (unit != null && unit.kind() == Unit.Kind.RATE);
     }
 

@@ -74,6 +74,12 @@ public record Numbers(@Nullable Mark mark, boolean declared, boolean pointsDoubt
         return isQuantity(cell) && end(cell) < cell.length();
     }
 
+    /** Whether a cell is a number with a unit of this kind. */
+    public static boolean hasUnit(String cell, Unit.Kind kind) {
+        Unit unit = isQuantity(cell) ? Unit.of(cell.substring(end(cell)).strip()) : null;
+        return unit != null && unit.kind() == kind;
+    }
+
     /**
      * The value of a number without a unit; NaN if it is none.
      *

@@ -21,7 +21,7 @@ public final class Sheet {
     private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub)?totals?:?|sum|average|mean");
     private static final Pattern COMMENT = Pattern.compile("[#%].*|\\s*");
 
-    private static final Pattern HASHED = Pattern.compile("#[^#\\s]");
+    private static final Pattern HASHED = Pattern.compile("[#%][^#%\\s]");
 
     /** A date, a time or an address: like a number, no heading. */
     private static final Pattern DIGITS = Pattern.compile("[0-9][-0-9.,:/+ TZ]*+(UTC)?");
@@ -105,10 +105,11 @@ public final class Sheet {
     /** Whether a row above the header is as full as the header, and begins like one of the rows. */
     private static boolean mayBeData(Table.Row row, List<Table.Row> table) {
         return filled(row) >= filled(table.get(0))
-                && table.stream().anyMatch(next -> IntStream.range(0, 2)
-                        .anyMatch(i -> !row.field(i).isEmpty()
-                                && (row.field(i).equals(next.field(0))
-                                        || row.field(i).equals(next.field(1)))));
+                && table.stream()
+                        .anyMatch(next -> IntStream.range(0, 2)
+                                .anyMatch(i -> !row.field(i).isEmpty()
+                                        && (row.field(i).equals(next.field(0))
+                                                || row.field(i).equals(next.field(1)))));
     }
 
     /** Many tools write the header as the last comment before the data. */
@@ -226,12 +227,13 @@ public final class Sheet {
         long number = 0;
         for (String line : (Iterable<String>) text.lines()::iterator) {
             if (++number > (header == null ? 0 : header.line())
-                    && line.startsWith("#")
+                    && (line.startsWith("#") || (line.startsWith("%") && number <= MOST_TITLES))
                     && isLikeFirstRow(line, separator)) {
                 throw new DataError(
                         number,
                         "this line may be a comment or data: " + FileNotes.quote(line),
-                        "if it is a comment, put a blank after the #; if it is data, put its first field in quotes");
+                        "if it is a comment, put a blank after the " + line.charAt(0) + "; if it is data, "
+                                + (line.startsWith("#") ? "put its first field in quotes" : "rename its host"));
             }
         }
     }

@@ -55,7 +55,7 @@ final class EdgeValues {
                 table.unit());
         loss = read(
                 Role.LOSS,
-                table.findOptional(Role.LOSS, headings, Heading::namesLoss, line),
+                table.findOptional(Role.LOSS, headings, each -> each.namesLoss() || holds(each, Unit.Kind.SHARE), line),
                 Unit.Kind.SHARE,
                 graph.format().lossUnit(table, headings));
         // The Internet Topology Zoo gives a speed in parts, and once more in bits per second.
@@ -64,10 +64,20 @@ final class EdgeValues {
                 ? read(Role.BANDWIDTH, raw, Unit.Kind.RATE, Unit.of("bit/s"))
                 : read(
                         Role.BANDWIDTH,
-                        table.findOptional(Role.BANDWIDTH, headings, Heading::namesRate, line),
+                        table.findOptional(
+                                Role.BANDWIDTH,
+                                headings,
+                                each -> each.namesRate() || holds(each, Unit.Kind.RATE),
+                                line),
                         Unit.Kind.RATE,
                         options.vertices().unit());
         roundTrip = delay >= 0 && headings.get(delay).has("rtts?|trip|roundtrip|ping");
+    }
+
+    /** Without a header, only the unit in its cells shows what a column may be. */
+    private boolean holds(Heading heading, Unit.Kind kind) {
+        return heading.text().startsWith("column ")
+                && Numbers.hasUnit(graph.edges().get(0).attributes().field(headings.indexOf(heading)), kind);
     }
 
     private int read(Role role, int column, Unit.Kind kind, @Nullable Unit unit) {
