@@ -293,6 +293,12 @@ final class Translator implements Responder {
         }
         if (letter.dest().equals(SETUP_CLIENT)) {
             onSetUp(server, body, line);
+        } else if (!numbers.containsKey(letter.dest())) {
+            throw refusal(
+                    server,
+                    "wrote a message to a name that no node has: " + Excerpt.of(line)
+                            + "\n  Maelstrom then delivers no further message of that node; send only to init's node_ids, the"
+                            + " src of a request, or " + String.join(", ", Cluster.SERVICES));
         } else {
             if (!server.hasSent) {
                 sharedProcessId.warning().ifPresent(effects::warn);
@@ -336,12 +342,7 @@ final class Translator implements Responder {
     }
 
     private void send(Letter letter, String type) {
-        Integer to = numbers.get(letter.dest());
-        if (to == null) {
-            effects.warn("messages to " + Values.json(Excerpt.of(letter.dest(), TYPE_LENGTH_MAX))
-                    + " were dropped, since no node has that name");
-            return;
-        }
+        int to = Objects.requireNonNull(numbers.get(letter.dest()));
         String shown = types.contains(type) ? type : Excerpt.of(type, TYPE_LENGTH_MAX);
         if (types.size() < TYPES_MAX && !shown.isEmpty()) {
             types.add(shown);

@@ -239,9 +239,9 @@ class TranslatorTest {
     }
 
     @Test
-    void aMessageToNobodyIsDroppedWithAWarning() throws NoAnswer {
+    void aMessageToNobodyIsRefused() throws NoAnswer {
         startBoth();
-        assertTrue(deliver(1, 0, "{}", "{'src':'n0','dest':'n7','body':{}}").startsWith("[{'do':'warn'"));
+        assertRefused(() -> deliver(1, 0, "{}", "{'src':'n0','dest':'n7','body':{}}"), "n0 wrote", "n7", "node_ids");
     }
 
     @Test
