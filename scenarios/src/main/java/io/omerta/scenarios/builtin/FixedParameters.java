@@ -31,27 +31,22 @@ final class FixedParameters {
 
         Warning warning() {
             return new Warning(
-                    WarningId.UNUSED_SETTING,
+                    WarningId.NEVER_RAN,
                     "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
-                            + ": the ledgers use " + text);
+                            + ": the ledgers use " + text + "; leave it at that");
         }
     }
 
     private static final List<Fixed> ALL = List.of(
             Fixed.seconds("HOUR", 3_600, false),
             Fixed.count("CABAL", 5, false),
-            Fixed.count("WITNESSES_SIGN", 4, true),
             Fixed.count("METERS_SIGN", 3, true),
             Fixed.seconds("SESSION_MAX", 86_400, true),
-            Fixed.seconds("CLAIMED_FOR", 7_200, true),
-            Fixed.seconds("AHEAD_MAX", 60, true),
-            Fixed.seconds("CLOCK_SKEW", 60, true),
-            Fixed.count("ASKED_MAX", 64, true),
-            Fixed.seconds("QUERY_TIMEOUT", 30, true));
+            Fixed.seconds("AHEAD_MAX", 60, true));
 
     private FixedParameters() {}
 
-    /** A warning for each that a protocol has changed. */
+    /** A finding for each that a protocol has changed: the run is not one of that protocol, and so inconclusive. */
     static List<Warning> warnings(SessionProtocol protocol) {
         List<TransactionSpec> transactions = protocol.transactions();
         return ALL.stream()

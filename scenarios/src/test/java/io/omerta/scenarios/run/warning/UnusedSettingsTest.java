@@ -18,8 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnusedSettingsTest {
-    private static final String SESSIONS =
-            """
+    private static final String SESSIONS = """
             schema_version: 3
             name: idle
             replications: 1
@@ -48,7 +47,9 @@ class UnusedSettingsTest {
     void aParameterThatOnlyTheBooksKnow(String name, String value, String kept) {
         RunResult idle = run("workload.parameters={" + name + ": " + value + "}");
         assertEquals(
-                List.of("Warning: the parameter " + name + " has no effect: the ledgers use " + kept), warnings(idle));
+                List.of("Inconclusive: the parameter " + name + " has no effect: the ledgers use " + kept
+                        + "; leave it at that"),
+                warnings(idle));
         assertEquals(trace(run()), trace(idle));
     }
 
@@ -56,9 +57,12 @@ class UnusedSettingsTest {
     void aParameterThatTheBooksDoNotFollow() {
         assertEquals(
                 List.of(
-                        "Warning: the parameter METERS_SIGN changes only the sessions' state machines: the ledgers use 3"),
+                        "Inconclusive: the parameter METERS_SIGN changes only the sessions' state machines: the ledgers use 3; leave it at that"),
                 warnings(run("workload.parameters={METERS_SIGN: 4}")));
-        assertEquals(List.of(), warnings(run("workload.parameters={METERS_SIGN: 3, HOUR: 1 h}")));
+        assertEquals(
+                List.of(),
+                warnings(
+                        run("workload.parameters={METERS_SIGN: 3, HOUR: 1 h, QUERY_TIMEOUT: 20 s, CLOCK_SKEW: 30 s}")));
     }
 
     @Test
