@@ -2,6 +2,7 @@ package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.hunt.Strikes.Naming;
 import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.model.FaultTimes;
 import io.omerta.sim.history.HistoryTable;
@@ -142,8 +143,12 @@ final class ScheduleMinimiser {
 
     private boolean list(Map<String, String> keysOfClients) {
         ScenarioDraft listed = subject.least();
-        for (Map.Entry<String, String> key : keysOfClients.entrySet()) {
-            listed = listed.with(CLIENTS + "." + key.getKey(), key.getValue());
+        try {
+            for (Map.Entry<String, String> key : keysOfClients.entrySet()) {
+                listed = listed.with(CLIENTS + "." + key.getKey(), key.getValue());
+            }
+        } catch (InvalidInputException tooLongForAFile) {
+            return false;
         }
         return attempt(listed);
     }

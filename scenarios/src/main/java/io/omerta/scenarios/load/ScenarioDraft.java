@@ -184,8 +184,11 @@ public final class ScenarioDraft implements ScenarioValues {
     ScenarioDraft with(Map<String, String> values) {
         Problems problems = new Problems();
         List<Change> changes = new ArrayList<>();
-        values.forEach(
-                (place, yaml) -> changes.add(Objects.requireNonNull(Change.ofArgument(place + "=" + yaml, problems))));
+        values.forEach((place, yaml) -> {
+            Change change = Change.ofValue(place, yaml, problems);
+            Refusal.ofAny(problems);
+            changes.add(Objects.requireNonNull(change));
+        });
         YamlNode changed = root;
         for (Change change : Change.outerFirst(changes)) {
             changed = change.apply(changed, problems);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.hunt.Minimiser.Failing;
+import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +55,18 @@ class ChosenFaultsTest {
         assertNull(result.failing());
         assertEquals(50, schedules.size());
         return schedules;
+    }
+
+    @Test
+    void aDraftTakesAListOfStrikesThatIsTooLongForTheCommandLine() {
+        List<String> strikes = IntStream.rangeClosed(1, 400)
+                .mapToObj(nth -> "{type: delay-message, messages: [COMMIT], delay: 3 ms, nth: " + nth + "}")
+                .toList();
+        assertThrows(InvalidInputException.class, () -> hasty("faults=" + strikes));
+
+        ScenarioDraft listed = ScenarioDraft.of(hasty()).with("faults", strikes.toString());
+
+        assertEquals(400, Objects.requireNonNull(listed.load()).mesh().faults().size());
     }
 
     @ParameterizedTest
@@ -149,10 +163,7 @@ class ChosenFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {type: delay-message}                            | needs either delay or max_delay
             {type: drop-message, nth: 2, probability: 0.5}   | has both nth and probability
             {type: drop-message, to: node_99}                | node_99

@@ -48,13 +48,22 @@ public final class Change {
 
     /** Reads the argument of a --set option; null after a problem. */
     public static @Nullable Change ofArgument(String argument, Problems problems) {
+        return of(argument, LONGEST, problems);
+    }
+
+    /** The same for a value that a search has written, such as a list of all faults of a run, which may be as long as a file. */
+    public static @Nullable Change ofValue(String key, String yaml, Problems problems) {
+        return of(key + "=" + yaml, Integer.MAX_VALUE, problems);
+    }
+
+    private static @Nullable Change of(String argument, int longest, Problems problems) {
         Source source = Source.argument(argument);
         int equals = argument.indexOf('=');
-        if (equals < 1 || argument.length() > LONGEST) {
+        if (equals < 1 || argument.length() > longest) {
             problems.add(
                     new Span(source, 1, 1, Math.max(1, argument.length())),
-                    argument.length() > LONGEST
-                            ? "this value is too long; the limit is " + LONGEST + " characters"
+                    argument.length() > longest
+                            ? "this value is too long; the limit is " + longest + " characters"
                             : "an override is written key=value",
                     "such as --set network.nodes=100");
             return null;
