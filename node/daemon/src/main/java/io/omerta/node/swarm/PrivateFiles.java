@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.identity.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,12 +16,16 @@ import java.util.regex.Pattern;
 
 /**
  * The rule for what stays on this computer when a folder is sent to a VM, by a job or an upload: {@code .git}, {@code .env},
- * {@code .env.*}, what Git ignores, and a node's folder with its keys. It applies to what is found in a folder, so a path that the
+ * {@code .env.*}, what Git ignores, and a node's folder, backups and key files. It applies to what is found in a folder, so a path that the
  * owner names is always sent. An instance serves one transfer.
  */
 public final class PrivateFiles {
     private static final Pattern NAMES =
             Pattern.compile("\\.git|\\.env(\\..*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+
+    /** Git sets these for hooks and aliases. They would make it judge a folder by the rules of another repository, or by none. */
+    private static final Set<String> REPOSITORY_VARIABLES =
+            Set.of("GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE");
 
     private static final String ANY_NAME = "omerta-any-name";
 
@@ -50,7 +55,8 @@ public final class PrivateFiles {
             boolean isPrivate = isNode
                     || NAMES.matcher(String.valueOf(entry.getFileName())).matches()
                     || ignored.contains(entry)
-                    || isNode(entry);
+                    || isNode(entry)
+                    || SecretFiles.holdsKeys(entry);
             (isPrivate ? kept : sent).add(entry);
         }
         return new Content(sent, kept);
@@ -112,10 +118,11 @@ public final class PrivateFiles {
         List<String> command = new ArrayList<>(List.of("git", "-c", "core.fsmonitor="));
         command.addAll(List.of(arguments));
         try {
-            Process git = new ProcessBuilder(command)
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(folder.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+                    .redirectError(ProcessBuilder.Redirect.DISCARD);
+            builder.environment().keySet().removeAll(REPOSITORY_VARIABLES);
+            Process git = builder.start();
             String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Answer(git.onExit().join().exitValue() == 0, output);
         } catch (IOException noGit) {

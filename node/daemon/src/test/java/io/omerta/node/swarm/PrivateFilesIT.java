@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.identity.KeyFile;
+import io.omerta.node.identity.SealedBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +70,43 @@ class PrivateFilesIT {
 
         assertEquals(List.of("work"), sent("."));
         assertEquals(List.of(), sent("node"));
+    }
+
+    @Test
+    void aBackupOrAKeyOfANodeStaysUnderAnyNameUnlessItIsNamed() throws IOException {
+        write("old/identity.key", "work.backup");
+        Files.createFile(folder.resolve("empty"));
+        SealedBundle.create(folder.resolve("monday"), Map.of("identity.key", new byte[1]), null, new SecureRandom());
+        KeyFile.create(folder.resolve("old/mine.json"), KeyFile.Kind.IDENTITY, new byte[32], null, new SecureRandom());
+
+        assertEquals(List.of("empty", "old/identity.key", "work.backup"), sent("."));
+        assertEquals(List.of("monday", "old/mine.json"), leftOut);
+        assertEquals(List.of("monday"), sent("monday"));
+    }
+
+    /** Prints the names of what a folder sends. */
+    static final class Lister {
+        public static void main(String[] arguments) throws IOException {
+            new PrivateFiles()
+                    .of(Path.of(arguments[0]), true)
+                    .sent()
+                    .forEach(file -> System.out.println(file.getFileName()));
+        }
+    }
+
+    @Test
+    void whatIsIgnoredStaysAlsoWhenAHookOfGitSendsTheFolder() throws Exception {
+        repository(".", "*.pem");
+        write("src/key.pem", "src/work");
+        ProcessBuilder hook = new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Lister.class.getName(),
+                folder.resolve("src").toString());
+        hook.environment().put("GIT_DIR", folder.resolve(".git").toString());
+
+        assertEquals(List.of("work"), hook.start().inputReader().readAllLines());
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class KeyFile {
     }
 
     private static final int SECRET_BYTES = 32;
-    private static final String FORMAT = "omerta-key-1";
+    static final String FORMAT = "omerta-key-1";
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();

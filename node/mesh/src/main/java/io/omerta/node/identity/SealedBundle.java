@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Small files in one file that only its owner may read: a mark, how it is sealed, if it is, and a ZIP archive. */
 public final class SealedBundle {
-    private static final byte[] MARK = "OMTBKUP1".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] MARK = "OMTBKUP1".getBytes(StandardCharsets.US_ASCII);
     private static final String LABEL = "backup";
     private static final String DAMAGED = ": is damaged or incomplete; copy it again, or use another backup of any age";
     private static final long BYTES_MAX = 1L << 30;
