@@ -20,6 +20,18 @@ final class FolderScript {
     /** Or {@code program | tee log} would pass when the program fails. A shell that lacks the option would exit at it. */
     private static final String PIPEFAIL = "if (set -o pipefail) 2>/dev/null; then set -o pipefail; fi; ";
 
+    /**
+     * Sets {@code $omerta_shell} to a shell with that option. The dash of Debian 12 and Ubuntu 24.04 lacks it, and the options make their Bash
+     * expand and echo as dash does. BusyBox is the last resort, since it prefers its own programs to those of the image.
+     */
+    private static final String CHOOSE_SHELL = """
+            omerta_shell=sh
+            (set -o pipefail) 2>/dev/null ||
+            for omerta_shell in 'bash +B -O xpg_echo -O inherit_errexit' /.omerta/bin/sh sh; do
+            $omerta_shell -c 'set -o pipefail' 2>/dev/null && break
+            done
+            """;
+
     private final TaskPlan plan;
     private final String root;
 
@@ -56,8 +68,7 @@ final class FolderScript {
     failed=$({ { tar -chf - "$@" || echo 1 >&3; } | tar -xf - -C "$from.copy" || echo 1; } 3>&1)
     [ -z "$failed" ] && mv "$from.copy" "$from.kept" && rm -rf "$from"
     rm -rf "$from.copy")
-    """
-                .formatted(match(Part.OUTPUTS), plan.checkpoint().isEmpty() ? "" : match(Part.CHECKPOINT));
+    """.formatted(match(Part.OUTPUTS), plan.checkpoint().isEmpty() ? "" : match(Part.CHECKPOINT));
     }
 
     private String start() {
@@ -65,9 +76,7 @@ final class FolderScript {
                 + plan.environment().entrySet().stream()
                         .map(each -> "export " + each.getKey() + "=" + quoted(each.getValue()) + "; ")
                         .collect(Collectors.joining()));
-        StringBuilder script = new StringBuilder(root)
-                .append(
-                        """
+        StringBuilder script = new StringBuilder(root + CHOOSE_SHELL).append("""
     fail() { echo "omerta: $1" >&2; exit 125; }
     export OMERTA_TASK_DIR="$omerta_work/$1"
     mkdir -p "$omerta_work/in" "$OMERTA_TASK_DIR" || fail "cannot create the task's folder"
@@ -75,47 +84,40 @@ final class FolderScript {
     [ ! -f "$OMERTA_TASK_DIR.cancelled" ] || exit 137
     """);
         if (!plan.setup().isEmpty()) {
-            script.append(
-                    """
+            script.append("""
     if [ ! -f "$omerta_work/set-up" ]; then
     (%s) >&2 || fail "the setup failed with exit status $?"
     : >"$omerta_work/set-up"
     fi
-    """
-                            .formatted((plan.ownFolder() ? "cd \"$omerta_work/in\" && " : "")
-                                    + limited("sh -ec " + exports + quoted(plan.setup()))));
+    """.formatted((plan.ownFolder() ? "cd \"$omerta_work/in\" && " : "")
+                    + limited("$omerta_shell -ec " + exports + quoted(plan.setup()))));
         }
         if (plan.ownFolder()) {
-            script.append(
-                    """
+            script.append("""
     cd "$OMERTA_TASK_DIR" && cp -a ../in/. . || fail "cannot copy the inputs; raise --memory or add --disk"
     """);
         }
         if (!plan.checkpoint().isEmpty()) {
-            script.append(
-                    """
+            script.append("""
     if [ -d "../$1.restore" ]; then
     rm -rf %1$s && cp -a "../$1.restore/." . || fail "cannot restore the checkpoint"
     rm -rf "../$1.restore"
     fi
     mkdir -p %1$s || fail "--checkpoint must name a folder"
-    """
-                            .formatted(quoted("./" + plan.checkpoint())));
+    """.formatted(quoted("./" + plan.checkpoint())));
         }
         // Until here the folder may hold half a checkpoint, which must not replace the whole one.
-        return script + ": >\"$OMERTA_TASK_DIR.started\"\n" + limited("sh -ec " + exports + "\"$2\"");
+        return script + ": >\"$OMERTA_TASK_DIR.started\"\n" + limited("$omerta_shell -ec " + exports + "\"$2\"");
     }
 
     /** Replaces the shell by a command. The VM enforces the time limit itself, since the node may be offline. */
     private String limited(String command) {
-        String watched =
-                """
+        String watched = """
     ( (n=0; while kill -0 $$ 2>/dev/null; do
     [ $((n += 1)) -le %1$s ] || { true >"$OMERTA_TASK_DIR.late"; (echo "omerta: killed after the --task-time of %1$s s" >&2); kill -9 0; }
     sleep 1; done) >/dev/null & )
     exec "$@"
-    """
-                        .formatted(plan.taskSeconds());
+    """.formatted(plan.taskSeconds());
         return "exec " + (plan.taskSeconds() == 0 ? "" : "sh -c " + quoted(watched) + " sh ") + command;
     }
 
@@ -144,12 +146,9 @@ final class FolderScript {
      * <p>An attempt that an earlier release started has left an archive and that line in place of its folder.
      */
     String fetch(Attempt attempt, Part part, boolean isRunning, boolean smallestFirst) {
-        String pack = smallestFirst
-                ? """
-    find -L "$@" -type f -exec stat -L -c '%s %n' {} + | sort -n | cut -d ' ' -f 2- | tr '\\n' '\\0' | xargs -0 tar -chf -"""
-                : "tar -chf - \"$@\"";
-        return root
-                + """
+        String pack = smallestFirst ? """
+    find -L "$@" -type f -exec stat -L -c '%s %n' {} + | sort -n | cut -d ' ' -f 2- | tr '\\n' '\\0' | xargs -0 tar -chf -""" : "tar -chf - \"$@\"";
+        return root + """
     from="$omerta_work/%s" part=%s running=%s
     if ! $running && [ -f "$from.$part.tar" ]; then
     read note <"$from.$part.note" || note=1
@@ -165,28 +164,23 @@ final class FolderScript {
     echo "$said" | grep -qv 'file changed as we read it' && exit 1
     fi
     ! $running || { [ -d "$from" ] && [ ! -e "$from.over" ]; }
-    """
-                        .formatted(attempt.name(), part, isRunning, match(part), pack);
+    """.formatted(attempt.name(), part, isRunning, match(part), pack);
     }
 
     /** Writes "unstarted" if an attempt has not reached its command, and "late" if its time limit has killed it. */
     String symptoms(Attempt attempt) {
-        return root
-                + """
+        return root + """
     [ -f "$omerta_work/%1$s.started" ] || echo unstarted
     [ ! -f "$omerta_work/%1$s.late" ] || echo late
-    """
-                        .formatted(attempt.name());
+    """.formatted(attempt.name());
     }
 
     /** Kills the processes of an attempt, also if it is only about to start them. */
     String kill(Attempt attempt) {
-        return root
-                + """
+        return root + """
     mkdir -p "$omerta_work"; true >"$omerta_work/%1$s.cancelled"
     read group <"$omerta_work/%1$s.group" && [ "$group" -gt 1 ] && kill -9 "-$group"
-    """
-                        .formatted(attempt.name());
+    """.formatted(attempt.name());
     }
 
     /**
@@ -194,8 +188,7 @@ final class FolderScript {
      * runs: the shell around a command dies of a signal at once, while the command still saves its state.
      */
     String signalling() {
-        return root
-                + """
+        return root + """
     omerta_group() { read omerta_gid 2>/dev/null <"$omerta_work/$1.group" && [ "$omerta_gid" -gt 1 ]; }
     omerta_lives() { omerta_group "$1" && grep -qsE "\\) [^Z] [0-9]+ $omerta_gid " /proc/[0-9]*/stat; }
     omerta_signal() { mkdir -p "$omerta_work"; true >"$omerta_work/$1.cancelled"; omerta_group "$1" && kill "-$2" "-$omerta_gid"; }
@@ -222,16 +215,14 @@ final class FolderScript {
     }
 
     private String unpack(String name, String command) {
-        return root
-                + """
+        return root + """
     to="$omerta_work/%s"; draft="$to.draft$$"
     rm -rf "$to".draft*
     mkdir -p "$draft" 2>&1 && %s
     [ $status = 0 ] && [ -f "$draft/complete" ] && [ ! -d "$to" ] && mv "$draft/files" "$to"
     rm -rf "$draft"
     [ -d "$to" ]
-    """
-                        .formatted(name, command);
+    """.formatted(name, command);
     }
 
     String forget(Attempt attempt) {

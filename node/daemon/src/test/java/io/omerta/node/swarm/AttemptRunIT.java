@@ -157,11 +157,27 @@ class AttemptRunIT {
         assertEquals(7, finish(task("(exit 7) | cat\necho survived", "{}")).exitCode());
     }
 
+    /** Debian's and Ubuntu's images have dash as their sh. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "(exit 7) | cat;{};7",
+                "(exit 7) | cat;{'task_seconds':60};7",
+                "true;{'setup':'false | cat'};125",
+                "[ $(echo 'a\\nb' | wc -l)$(echo {1,2} | wc -w) = 21 ];{};0"
+            })
+    void soItDoesUnderDash(String command, String plan, int status) throws IOException {
+        assertEquals(0, vm.run("[ ! -x /bin/dash ] || ln -sf /bin/dash bin/sh"));
+
+        assertEquals(status, finish(task(command, plan)).exitCode());
+    }
+
     /** The stand-in for grep shows the kernel's count of kills, which the task raises. */
     @Test
     void aKillForMemoryFailsATaskThatExitsWithZero() throws IOException {
-        vm.run(
-                """
+        vm.run("""
                 rm bin/grep; echo 'oom_kill 0' >kills
                 printf '#!/bin/sh\\n[ "$2" != ^oom_kill ] || exec cat "$HOME/kills"\\nexec busybox grep "$@"' >bin/grep
                 chmod +x bin/grep""");
