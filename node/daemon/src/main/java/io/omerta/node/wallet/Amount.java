@@ -12,6 +12,9 @@ public final class Amount {
     /** More than anybody may set aside at once. */
     private static final BigDecimal MAX = BigDecimal.valueOf(2_000_000_000L);
 
+    /** The time to read a number grows with the square of its length. */
+    private static final int CHARACTERS_MAX = 100;
+
     private static final Pattern FORM =
             Pattern.compile("([0-9]+(?:[ _'\u00a0\u2019\u202f][0-9]{3})*)(\\.[0-9]+)?\\s*(?:cr|credits?)?");
 
@@ -25,6 +28,10 @@ public final class Amount {
      */
     public static long micros(String text) {
         String stripped = text.strip();
+        if (stripped.length() > CHARACTERS_MAX) {
+            throw new IllegalArgumentException("an amount is written like 2 or 0.25 cr, in at most " + CHARACTERS_MAX
+                    + " characters, but this one has " + stripped.length());
+        }
         Matcher matcher = FORM.matcher(stripped);
         if (!matcher.matches()) {
             String quoted = "\"" + stripped + "\"";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,5 +46,12 @@ class AmountTest {
                 .getMessage();
         assertTrue(message.contains(reason), message);
         assertFalse(message.contains("\n"), message);
+    }
+
+    @Test
+    void aLongRowOfDigitsIsRefusedUnread() {
+        String message = assertThrows(IllegalArgumentException.class, () -> Amount.micros("7".repeat(5_000)))
+                .getMessage();
+        assertTrue(message.endsWith("in at most 100 characters, but this one has 5000"), message);
     }
 }
