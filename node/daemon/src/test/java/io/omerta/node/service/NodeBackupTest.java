@@ -13,6 +13,7 @@ import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,6 +111,21 @@ class NodeBackupTest {
         assertEquals(lost.peerId(null), restored.peerId(null));
         assertEquals(lost.network().networkId(), restored.network().networkId());
         assertTrue(restored.origin().isCopy());
+    }
+
+    @Test
+    void anOfferIsPausedAfterARestoreOnlyIfItWasAtTheBackup() throws Exception {
+        NodeFolder node = made("node");
+        for (boolean isPaused : List.of(true, false)) {
+            new OfferPause(node.root()).set(isPaused);
+            Path backup = temporary.resolve("backup-" + isPaused);
+            NodeBackup.write(node, backup, null, null);
+            NodeFolder restored = new NodeFolder(temporary.resolve("restored-" + isPaused));
+
+            NodeBackup.restore(backup, restored, List.of(), null, null, null);
+
+            assertEquals(isPaused, new OfferPause(restored.root()).isOn());
+        }
     }
 
     @Test

@@ -173,6 +173,9 @@ class JobFilesIT {
         assertThrows(IOException.class, () -> jobs.retry(job, sum));
         assertEquals(137, ends().get(1).exitCode());
         assertTrue(read("1.err").contains("--task-time of 2 s"));
+        assertEquals(
+                "it was killed at its time limit; raise --task-time",
+                ends().get(1).problem());
         assertEquals("step\n", read("1/s/n"));
 
         job = jobs.retry(job, sum);
@@ -243,14 +246,10 @@ class JobFilesIT {
     @Test
     void aStoredJobWithoutAPlanContinuesInTheHomeFolder() throws Exception {
         Path old = Files.createDirectory(folder.resolve("jobs/abc"));
-        Files.writeString(
-                old.resolve("job.json"),
-                """
+        Files.writeString(old.resolve("job.json"), """
     {"id":"abc","count":2,"command":"pwd","each":"","machines":1,"tries":3,"micros_max":9000000,
      "away":false,"since_millis":1,"machine":{"seconds":3600}}""");
-        Files.writeString(
-                old.resolve("tasks"),
-                """
+        Files.writeString(old.resolve("tasks"), """
     {"what":"begun","task":0,"machine":"x"}
     {"what":"ended","task":0,"machine":"x","exit":4,"seconds":1.0}
     """);
