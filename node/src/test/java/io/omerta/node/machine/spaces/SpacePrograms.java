@@ -211,27 +211,36 @@ final class SpacePrograms {
                 "wiki.family.example.net.", Spaces.WEB,
                 "camera.example.org.", "192.168.77.22",
                 "dynamic.example.org.", "203.0.113.1");
+        // The library starts with its first answer, which on a busy computer takes longer than a resolver waits.
+        byte[] unused = answer(
+                known,
+                Message.newQuery(Record.newRecord(Name.fromString("www.example.org."), Type.TXT, DClass.IN))
+                        .toWire());
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("192.168.77.1", 53))) {
             System.out.println("ready");
             while (true) {
                 DatagramPacket packet = new DatagramPacket(new byte[512], 512);
                 socket.receive(packet);
-                Message message = new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
-                Name name = message.getQuestion().getName();
-                int type = message.getQuestion().getType();
-                String address = known.get(name.toString());
-                message.getHeader().setFlag(Flags.QR);
-                message.getHeader().setFlag(Flags.RA);
-                if (address == null) {
-                    message.getHeader().setRcode(Rcode.NXDOMAIN);
-                } else if (type == Type.A || type == Type.TXT) {
-                    String data = type == Type.A ? address : "about-" + name;
-                    message.addRecord(Record.fromString(name, type, DClass.IN, 60, data, null), Section.ANSWER);
-                }
-                packet.setData(message.toWire());
+                packet.setData(answer(known, Arrays.copyOf(packet.getData(), packet.getLength())));
                 socket.send(packet);
             }
         }
+    }
+
+    private static byte[] answer(Map<String, String> known, byte[] query) throws IOException {
+        Message message = new Message(query);
+        Name name = message.getQuestion().getName();
+        int type = message.getQuestion().getType();
+        String address = known.get(name.toString());
+        message.getHeader().setFlag(Flags.QR);
+        message.getHeader().setFlag(Flags.RA);
+        if (address == null) {
+            message.getHeader().setRcode(Rcode.NXDOMAIN);
+        } else if (type == Type.A || type == Type.TXT) {
+            String data = type == Type.A ? address : "about-" + name;
+            message.addRecord(Record.fromString(name, type, DClass.IN, 60, data, null), Section.ANSWER);
+        }
+        return message.toWire();
     }
 
     /** Serves as many mebibytes as the path says. */
