@@ -184,10 +184,11 @@ public final class ReportPage {
                         result.scenario())
                 .raw("\n");
         html.element("h1", result.title()).raw("\n");
-        Changes.lines(result).forEach((by, clauses) -> html.open("p", "class", "changes")
-                .element("strong", by + ":")
-                .text(" " + String.join("; ", clauses))
-                .closeLine());
+        Changes.lines(result)
+                .forEach((by, clauses) -> html.open("p", "class", "changes")
+                        .element("strong", by + ":")
+                        .text(" " + String.join("; ", clauses))
+                        .closeLine());
         // One loss is the news. Several, or those of variants and of other runs, are details of the answer.
         boolean isNews = result.highlights().losses().size() == 1
                 && answer.compared().isEmpty()
@@ -208,8 +209,9 @@ public final class ReportPage {
 
     private void losses(String style) {
         List<String> losses = result.highlights().losses();
-        losses.stream().limit(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", style)
-                .raw("\n"));
+        losses.stream()
+                .limit(LOSSES_AHEAD_MAX)
+                .forEach(loss -> html.element("p", loss, "class", style).raw("\n"));
         if (losses.size() > LOSSES_AHEAD_MAX) {
             html.open("details").element("summary", losses.size() - LOSSES_AHEAD_MAX + " more");
             losses.stream().skip(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", style));
@@ -220,8 +222,10 @@ public final class ReportPage {
     /** Before the figures, which may mean less than they seem to. */
     private void warnings() {
         List<String> warnings = result.warnings();
-        warnings.stream().limit(WARNINGS_AHEAD_MAX).forEach(warning -> html.element("p", warning, "class", "warning")
-                .raw("\n"));
+        warnings.stream()
+                .limit(WARNINGS_AHEAD_MAX)
+                .forEach(warning ->
+                        html.element("p", warning, "class", "warning").raw("\n"));
         if (warnings.size() > WARNINGS_AHEAD_MAX) {
             html.open("p", "class", "warning");
             html.element("a", warnings.size() - WARNINGS_AHEAD_MAX + " more in the notes", "href", "#notes")
@@ -321,9 +325,10 @@ public final class ReportPage {
         for (Table table : result.tables()) {
             if (table.id().equals(Table.SETUP)) {
                 html.open("dl").raw("\n");
-                table.rows().forEach(row -> html.element("dt", row.get(0))
-                        .element("dd", row.get(1))
-                        .raw("\n"));
+                table.rows()
+                        .forEach(row -> html.element("dt", row.get(0))
+                                .element("dd", row.get(1))
+                                .raw("\n"));
                 html.closeLine();
             } else if (table.id().equals(Table.GROUPS)) {
                 new Tables(html).write(table);
