@@ -35,7 +35,7 @@ install_programs() {
     require_version GCC 16 gcc -dumpversion
 
     local needed=(chromium qemu-system-x86 qemu-utils squashfs-tools bubblewrap openssh-client iproute2 nftables tcpdump python3-pandas
-        r-base-core shellcheck umoci parallel git libc6-dev busybox systemd strace curl
+        r-base-core shellcheck umoci parallel git libc6-dev busybox systemd strace curl lsof
         desktop-file-utils xdg-utils xvfb xauth libglib2.0-bin)
     install_packages "${needed[@]}"
 

@@ -1,5 +1,6 @@
 package io.omerta.node.platform;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -10,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds the Unix user at the other end of a connection on loopback, in the kernel's table of sockets (proc_net(5)). A port on loopback
- * is open to every user.
+ * Finds the Unix user at the other end of a connection on loopback, in the kernel's table of sockets (proc_net(5)), or
+ * with lsof(8) where there is none. A port on loopback is open to every user.
  */
 public final class ClientUser {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
@@ -23,12 +26,17 @@ public final class ClientUser {
     /** A table that changes while it is read can lack a row. */
     private static final int READINGS = 3;
 
+    /** On macOS it is the first, which a service does not have on its path. */
+    private static final List<Path> LSOF = List.of(Path.of("/usr/sbin/lsof"), Path.of("/usr/bin/lsof"));
+
+    private static final long LSOF_SECONDS_MAX = 10;
+
     private ClientUser() {}
 
-    /** Root passes for this user, since it could become it. True on a system without that table. Blocks for some milliseconds. */
+    /** On Linux root passes for this user, since it could become it. False if that cannot be told. Blocks for some milliseconds. */
     public static boolean isThisUser(InetSocketAddress client, InetSocketAddress server) {
         if (!System.getProperty("os.name").equals("Linux")) {
-            return true;
+            return isListedByLsof(client, server);
         }
         try {
             int own = (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
@@ -40,6 +48,27 @@ public final class ClientUser {
             boolean isWsl =
                     System.getProperty("os.version").toLowerCase(Locale.ROOT).contains("microsoft");
             return user.map(id -> id == own || id == ROOT).orElse(isWsl);
+        } catch (IOException | UncheckedIOException unreadable) {
+            return false;
+        }
+    }
+
+    /** Whether a process of this user has the client's end. The server's end is listed the other way round. */
+    static boolean isListedByLsof(InetSocketAddress client, InetSocketAddress server) {
+        Path program = LSOF.stream().filter(Files::isExecutable).findFirst().orElse(Path.of("lsof"));
+        String user = System.getProperty("user.name");
+        String loopback = "(127\\.0\\.0\\.1|\\[::(1|(ffff:)?127\\.0\\.0\\.1)]):";
+        String row = "n" + loopback + client.getPort() + "->" + loopback + server.getPort();
+        try {
+            Process lsof = new ProcessBuilder(
+                            program.toString(), "-nPwa", "-u" + user, "-iTCP:" + client.getPort(), "-Fn")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            CompletableFuture.delayedExecutor(LSOF_SECONDS_MAX, TimeUnit.SECONDS)
+                    .execute(lsof::destroyForcibly);
+            try (BufferedReader rows = lsof.inputReader()) {
+                return rows.lines().anyMatch(line -> line.matches(row));
+            }
         } catch (IOException | UncheckedIOException unreadable) {
             return false;
         }
