@@ -35,10 +35,14 @@ public final class NodeRequests {
     /** @param peer {@code PEER=AMOUNT} */
     public record Trust(String peer) implements Request {}
 
-    public record Admit(String peer, @Default List<String> morePeers, @Default boolean undo, @Default boolean noGrant)
-            implements Request {}
+    public record Admit(
+            String peer,
+            @Default List<String> morePeers,
+            @Default boolean undo,
+            @Default boolean noGrant) implements Request {}
 
-    public record Expel(@Default List<String> peers, @Default boolean dropUnlisted) implements Request {}
+    public record Expel(
+            @Default List<String> peers, @Default boolean dropUnlisted) implements Request {}
 
     public record Handover(String peer) implements Request {}
 
@@ -46,9 +50,11 @@ public final class NodeRequests {
 
     /** @param hours for which the invite is valid */
     public record NewInvite(
-            @Default String address, @Default boolean openPort, @Default("" + NewInvite.USUAL_HOURS) long hours)
-            implements Request {
+            @Default String address,
+            @Default boolean openPort,
+            @Default("" + NewInvite.USUAL_HOURS) long hours) implements Request {
         public static final long USUAL_HOURS = 168;
+        public static final long HOURS_MAX = 100 * 365 * 24;
     }
 
     /** @param peer {@code PEER=NAME} */

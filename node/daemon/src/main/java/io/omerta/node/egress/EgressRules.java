@@ -21,6 +21,9 @@ public final class EgressRules {
      */
     private static final Set<Integer> CLOSED_PORTS = Set.of(25, 110, 143, 465, 587, 993, 995, 2525, NameService.PORT);
 
+    /** The longest DNS name with a wildcard and a port. */
+    private static final int DESTINATION_CHARS_MAX = 261;
+
     private static final Pattern NAME =
             Pattern.compile("(\\*\\.)?[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?)*");
     private static final int PORT_MAX = 65_535;
@@ -71,6 +74,10 @@ public final class EgressRules {
         if (text.equals("none")) {
             closed = true;
             return;
+        }
+        if (text.length() > DESTINATION_CHARS_MAX) {
+            throw new IllegalArgumentException(
+                    "a destination has at most " + DESTINATION_CHARS_MAX + " characters, but one has " + text.length());
         }
         int colon = text.lastIndexOf(':');
         String port = colon < 0 ? "" : text.substring(colon + 1);

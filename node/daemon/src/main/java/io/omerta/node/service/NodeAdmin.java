@@ -77,8 +77,9 @@ final class NodeAdmin {
         on(NodeRequests.Handover.class, request -> handOver(request.peer()));
         on(NodeRequests.MemberList.class, request -> new NodeMembers(node).table());
         on(NodeRequests.NewInvite.class, this::invite);
-        on(NodeRequests.Name.class, request -> JSON.createObjectNode()
-                .put("peer", new PeerLookup(node).rename(request.peer())));
+        on(
+                NodeRequests.Name.class,
+                request -> JSON.createObjectNode().put("peer", new PeerLookup(node).rename(request.peer())));
         on(NodeRequests.Rekey.class, this::rekey);
         on(NodeRequests.Drain.class, request -> drain(request.on()));
         on(
@@ -234,11 +235,12 @@ final class NodeAdmin {
                 .put("carried_bytes", relay.bytes())
                 .put("dropped_datagrams", relay.dropped());
         ArrayNode clients = answer.putArray("clients");
-        relay.clients().forEach(client -> clients.addObject()
-                .put("short_id", ShortPeerId.of(client.peer()).hex())
-                .put("routes", client.routes())
-                .put("bytes_left", client.bytesLeft())
-                .put("seconds_left", client.nanosLeft() / 1_000_000_000));
+        relay.clients()
+                .forEach(client -> clients.addObject()
+                        .put("short_id", ShortPeerId.of(client.peer()).hex())
+                        .put("routes", client.routes())
+                        .put("bytes_left", client.bytesLeft())
+                        .put("seconds_left", client.nanosLeft() / 1_000_000_000));
         return answer;
     }
 
@@ -327,6 +329,10 @@ final class NodeAdmin {
     }
 
     private ObjectNode invite(NodeRequests.NewInvite request) {
+        if (request.hours() > NodeRequests.NewInvite.HOURS_MAX) {
+            throw new NodeRefusedException("\"hours\" is " + request.hours() + ", but an invite is valid for at most "
+                    + NodeRequests.NewInvite.HOURS_MAX + ", which is a hundred years");
+        }
         Duration validity = Duration.ofHours(request.hours());
         if (node.access().get().lacksPresentKey()) {
             throw new NodeRefusedException(

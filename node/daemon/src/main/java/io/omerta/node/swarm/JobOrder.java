@@ -215,6 +215,9 @@ public record JobOrder(
      */
     public Optional<String> misplacement() {
         String line = command + each;
+        if (line.contains("\0")) {
+            return Optional.of("a command cannot hold the character NUL; send such data with --in");
+        }
         boolean readsVariable = line.matches("(?s).*OMERTA_(TASK\\b|ARG).*");
         if (!readsVariable && command.matches("(?s).*(?<!\\$)\\{i}.*")) {
             return Optional.of(

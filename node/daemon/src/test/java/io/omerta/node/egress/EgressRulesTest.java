@@ -110,6 +110,15 @@ class EgressRulesTest {
     }
 
     @Test
+    void aNameLongerThanAnyInDnsIsRefusedByItsLength() {
+        String name = "a.".repeat(100_000) + "org";
+
+        assertEquals(
+                "a destination has at most 261 characters, but one has 200003",
+                assertThrows(IllegalArgumentException.class, () -> rules(name)).getMessage());
+    }
+
+    @Test
     void addressesAreWrittenAsPeopleReadThem() {
         assertEquals("203.0.113.200", Addressing.text(address("203.0.113.200")));
     }

@@ -100,6 +100,17 @@ class WrongRequestsIT {
     }
 
     @Test
+    void anInviteForEverIsRefusedWithTheLimit() throws Exception {
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
+        try (RunningNode unused = TestNodes.start(folder)) {
+            JsonNode answer = RawRequest.ask(
+                    folder.machineSocket(), DeskClient.command("invite").put("hours", Long.MAX_VALUE));
+
+            assertTrue(answer.path("error").asText().matches("\"hours\" .* at most 876000.*"), answer::toString);
+        }
+    }
+
+    @Test
     void eachFieldMisspeltOrOfAWrongTypeIsRefusedByNameAndNothingIsStored() throws Exception {
         NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         try (RunningNode node = TestNodes.start(folder)) {

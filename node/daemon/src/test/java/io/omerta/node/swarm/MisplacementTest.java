@@ -24,6 +24,7 @@ class MisplacementTest {
         "awk {i} $OMERTA_TASK, '', false,",
         "cat, part-{n}, false, --each has no {i}",
         "cat, part-{i}, false,",
+        "echo a\\0b, '', false, NUL",
         "cat, -n, true,"
     })
     void aCommandMustReachItsNumberOrArgument(String command, String each, boolean hasArguments, String advice) {
