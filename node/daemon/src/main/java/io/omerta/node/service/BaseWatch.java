@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * It then lets the VMs end that it lends, and restarts. One thread calls {@link #step}.
  */
 final class BaseWatch {
-    static final Duration PERIOD = Duration.ofMillis(500);
+    static final Duration PERIOD = Duration.ofSeconds(1);
 
     /** After a failure, such as a full disk. */
-    private static final int STEPS_BETWEEN_TRIES = 20;
+    private static final int STEPS_BETWEEN_TRIES = 10;
 
     private static final String REKEY =
             "Agree on a member, which runs \"omerta node rekey\"; the others run \"omerta node rekey INVITE\" with its invite";

@@ -187,7 +187,7 @@ final class Providing {
         book.listen(rentals);
         earnings = EarningsFile.open(folder.root(), log::warn);
         RentalRecording recording = new RentalRecording(earnings(), rentals, office, clock, log::warn);
-        // On a thread of its own, so that a slow disk delays no notice.
+        // An action of its own, so that a slow disk holds up no notice.
         Recurring records = new Recurring("rentals", Duration.ofSeconds(1), Duration.ofSeconds(1), recording::step);
         rules.sample();
         Recurring steps = new Recurring("providing", Duration.ofSeconds(1), Duration.ofSeconds(1), () -> {

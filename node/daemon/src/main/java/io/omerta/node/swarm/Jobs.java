@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +44,8 @@ public final class Jobs implements AutoCloseable {
     /** For how long the results of what is over are kept. */
     private static final long KEPT_MILLIS = 30L * 86_400_000;
 
+    private static final long RESTING_TICKS = 60;
+
     private static final long CLOSING_NANOS = 3_000_000_000L;
 
     private final Path folder;
@@ -59,8 +61,8 @@ public final class Jobs implements AutoCloseable {
         return thread;
     });
 
-    /** Whether the next tick should not wait for the round that is due anyway. */
-    private final AtomicBoolean hasNews = new AtomicBoolean(true);
+    /** Has a permit if the next tick should not wait for the round that is due anyway. */
+    private final Semaphore news = new Semaphore(1);
 
     // These belong to the thread that ticks.
     private boolean isRecovered;
@@ -138,19 +140,35 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
+    /** A node without work does not wake for each tick. */
+    private void awaitWork() {
+        try {
+            if (jobs.stream().allMatch(job -> job.hasRestedSince(Long.MAX_VALUE))
+                    && news.tryAcquire(RESTING_TICKS * shared.tickMillis(), TimeUnit.MILLISECONDS)) {
+                news.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void tick() throws IOException {
+        awaitWork();
+        if (threads.isShutdown()) {
+            return;
+        }
         recover();
         for (KeptJob job : jobs) {
             if (job.unloadIfIdle()) {
-                hasNews.set(true);
+                news.release();
             }
         }
-        if (hasNews.getAndSet(false) || ++ticks % ROUND_TICKS == 0) {
+        if (news.drainPermits() > 0 || ++ticks % ROUND_TICKS == 0) {
             List<KeptJob> open = jobs.stream()
                     .filter(job -> job.state() == Job.State.RUNNING)
                     .toList();
             if (JobStarter.round(open, shared)) {
-                hasNews.set(true);
+                news.release();
             }
         }
     }
@@ -189,7 +207,7 @@ public final class Jobs implements AutoCloseable {
         KeptJob job = store(order, inputs, false);
         job.warnAboutOut();
         jobs.add(job);
-        hasNews.set(true);
+        news.release();
         return job;
     }
 
@@ -217,6 +235,7 @@ public final class Jobs implements AutoCloseable {
         KeptJob job = store(order, null, true);
         Pool pool = new Pool(job.load());
         jobs.add(job);
+        news.release();
         return pool;
     }
 
@@ -306,7 +325,7 @@ public final class Jobs implements AutoCloseable {
             job.retry(order, inputs);
             job.warnAboutOut();
         }
-        hasNews.set(true);
+        news.release();
         return job;
     }
 
@@ -325,6 +344,7 @@ public final class Jobs implements AutoCloseable {
     @Override
     public void close() throws IOException {
         threads.shutdown(); // without an interrupt, which would count as a failed delivery
+        news.release();
         List<Job> ending = new ArrayList<>();
         for (KeptJob job : jobs) {
             Optional.ofNullable(job.close()).ifPresent(ending::add);

@@ -1,0 +1,66 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class RecurringTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @Test
+    void anActionThatBlocksStopsNoOtherAndClosingInterruptsItAlone() throws Exception {
+        AtomicInteger begun = new AtomicInteger();
+        CountDownLatch interrupted = new CountDownLatch(1);
+        BlockingQueue<Boolean> interrupts = new LinkedBlockingQueue<>();
+        Recurring blocking = new Recurring("blocking", SECOND, SECOND, () -> {
+            begun.incrementAndGet();
+            try {
+                new Semaphore(0).acquire();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                interrupted.countDown();
+            }
+        });
+        try (Recurring other = new Recurring(
+                "other",
+                SECOND,
+                SECOND,
+                () -> interrupts.add(Thread.currentThread().isInterrupted()))) {
+            assertFalse(interrupts.take());
+            assertFalse(interrupts.take());
+            blocking.close();
+            interrupted.await();
+
+            assertFalse(interrupts.take());
+            assertEquals(1, begun.get());
+        }
+    }
+
+    @Test
+    void oneThatIsDoneOrThrowsDoesNotRunAgain() throws Exception {
+        AtomicInteger tries = new AtomicInteger();
+        AtomicInteger failures = new AtomicInteger();
+        CountDownLatch beats = new CountDownLatch(4);
+        try (Recurring done = Recurring.until("done", SECOND, () -> tries.incrementAndGet() == 2);
+                Recurring failing = new Recurring("failing", Duration.ZERO, SECOND, () -> {
+                    failures.incrementAndGet();
+                    throw new IllegalStateException();
+                });
+                Recurring counting = new Recurring("counting", Duration.ZERO, SECOND, beats::countDown)) {
+            TestNodes.await(() -> tries.get() >= 2 && failures.get() >= 1);
+            beats.await();
+
+            assertEquals(2, tries.get());
+            assertEquals(1, failures.get());
+        }
+    }
+}
