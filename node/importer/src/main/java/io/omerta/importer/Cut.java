@@ -54,10 +54,7 @@ final class Cut {
         }
     }
 
-    /**
-     * A lock whose last claim came too late holds that amount for ever, and a jury may have added it to the payee's balance instead. So
-     * such a lock stays open only for as much as the books would otherwise lack of the network's money.
-     */
+    /** Those that still hold money, less what a jury has paid for {@linkplain LateLocks late ones}. */
     private static List<BaseDocument.Open> openLocks(OldLedger ledger) {
         Books books = ledger.books();
         List<HeardLock> holding = books.locks().stream()
@@ -67,10 +64,16 @@ final class Cut {
                 books.accounts().stream().mapToLong(books::confirmedMicros).sum()
                         + holding.stream().mapToLong(Cut::heldMicros).sum()
                         - ledger.terms().totalMicros();
+        LateLocks late = new LateLocks(
+                holding.stream()
+                        .filter(each -> each.confirmed.isOver)
+                        .map(each -> new LateLocks.Late(each.lock.id(), each.lock.provider(), heldMicros(each)))
+                        .toList(),
+                excess,
+                ledger.juryGainsMicros());
         List<BaseDocument.Open> open = new ArrayList<>();
         for (HeardLock each : holding) {
-            long corrected = each.confirmed.isOver ? Math.clamp(excess, 0, heldMicros(each)) : 0;
-            excess -= corrected;
+            long corrected = late.paidMicros(each.lock.id());
             if (corrected < heldMicros(each)) {
                 open.add(new BaseDocument.Open(
                         each.lock.signed(), each.confirmed.paidMicros + corrected, each.confirmed.capMicros));

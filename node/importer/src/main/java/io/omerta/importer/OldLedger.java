@@ -24,6 +24,8 @@ final class OldLedger {
     /** What the books still lack of the balances of protocol v1. */
     private final Map<PeerId, Long> uncarriedMicros;
 
+    private final Map<PeerId, Long> juryGainsMicros = new TreeMap<>();
+
     private long nowSeconds;
 
     OldLedger(NodeIdentity self, OldTerms terms) {
@@ -49,10 +51,10 @@ final class OldLedger {
             case KEPT, CLOSED -> held.keep(entry.statement(reader));
             case OPENED -> open(entry);
             case ADOPTED -> adopt(entry);
-            case CORRECTED -> books.correct(entry.peer(), entry.micros(), seconds);
+            case CORRECTED -> correct(entry);
             case CARRIED, WAS_CARRIED -> carry(entry);
-            case UNCOVERED -> Optional.ofNullable(books.lock(entry.lock()))
-                    .ifPresent(lock -> books.bar(lock, entry.number()));
+            case UNCOVERED ->
+                Optional.ofNullable(books.lock(entry.lock())).ifPresent(lock -> books.bar(lock, entry.number()));
             case RESUMED -> resume(entry);
             case BEGUN -> own.begin(entry.statement(reader));
             case MISSING -> own.miss(entry.statement(reader));
@@ -73,6 +75,11 @@ final class OldLedger {
             books.advance(entry.seconds());
         }
         books.open(entry.opening());
+    }
+
+    private void correct(LedgerEntry entry) {
+        juryGainsMicros.merge(entry.peer(), entry.micros(), Long::sum);
+        books.correct(entry.peer(), entry.micros(), entry.seconds());
     }
 
     private void adopt(LedgerEntry entry) {
@@ -112,6 +119,11 @@ final class OldLedger {
             uncarriedMicros.values().removeIf(micros -> micros == 0);
             uncarriedMicros.forEach((account, micros) -> books.correct(account, micros, nowSeconds));
         }
+    }
+
+    /** The sum of the corrections of each account since the last checkpoint. */
+    Map<PeerId, Long> juryGainsMicros() {
+        return juryGainsMicros;
     }
 
     NodeIdentity self() {
