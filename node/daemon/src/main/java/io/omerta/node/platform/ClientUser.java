@@ -3,6 +3,7 @@ package io.omerta.node.platform;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +59,7 @@ public final class ClientUser {
     static boolean isListedByLsof(InetSocketAddress client, InetSocketAddress server) {
         Path program = LSOF.stream().filter(Files::isExecutable).findFirst().orElse(Path.of("lsof"));
         String user = System.getProperty("user.name");
-        String loopback = "(127\\.0\\.0\\.1|\\[::(1|(ffff:)?127\\.0\\.0\\.1)]):";
-        String row = "n" + loopback + client.getPort() + "->" + loopback + server.getPort();
+        String row = "n" + asLsofWrites(client) + "->" + asLsofWrites(server);
         try {
             Process lsof = new ProcessBuilder(
                             program.toString(), "-nPwa", "-u" + user, "-iTCP:" + client.getPort(), "-Fn")
@@ -72,6 +73,13 @@ public final class ClientUser {
         } catch (IOException | UncheckedIOException unreadable) {
             return false;
         }
+    }
+
+    /** A regular expression. An address of IPv4 may be that of a socket of IPv6, and on loopback IPv6 has only one. */
+    private static String asLsofWrites(InetSocketAddress end) {
+        String host = Pattern.quote(end.getAddress().getHostAddress());
+        return (end.getAddress() instanceof Inet4Address ? "(" + host + "|\\[::(ffff:)?" + host + "])" : "\\[::1]")
+                + ":" + end.getPort();
     }
 
     private static Optional<Integer> find(Path table, InetSocketAddress client, InetSocketAddress server)

@@ -36,6 +36,9 @@ class ClientUserIT {
                 Socket client = new Socket(LOOPBACK, server.getLocalPort());
                 Socket accepted = server.accept()) {
             assertTrue(isOwn(accepted));
+            assertFalse(ClientUser.isListedByLsof(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), client.getLocalPort()),
+                    (InetSocketAddress) accepted.getLocalSocketAddress()));
         }
     }
 
