@@ -72,11 +72,17 @@ final class Recurring implements AutoCloseable {
             }
         }
         for (int workers = isHeldUp ? DUE.size() : Math.min(1, DUE.size()); workers > 0; workers--) {
-            WORKERS.execute(() -> {
-                for (Recurring next = DUE.poll(); next != null; next = DUE.poll()) {
-                    next.run();
-                }
-            });
+            try {
+                WORKERS.execute(Recurring::runDue);
+            } catch (OutOfMemoryError noThread) {
+                return; // the next beat tries again, which it would not after an error
+            }
+        }
+    }
+
+    private static void runDue() {
+        for (Recurring next = DUE.poll(); next != null; next = DUE.poll()) {
+            next.run();
         }
     }
 
