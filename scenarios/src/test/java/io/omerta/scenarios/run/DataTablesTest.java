@@ -130,6 +130,8 @@ class DataTablesTest {
             from,to,Latency US / a,b,35 ! unit: ms ! 35
             from,to,delay_us_west / a,b,35 ! unit: ms, columns: {delay: delay_us_west} ! 35
             from,to,wire (us) / a,b,7000 ! columns: {delay: wire} ! 7
+            airport/to (ms),a,b / a,0,7 / b,7,0 ! `` ! 7
+            mapping (ms),a,b / a,0,7 / b,7,0 ! `` ! 7
             from,to,p99_us / a,b,7000 ! columns: {delay: p99} ! 7
             FROM,TO,ONE_WAY_DELAY_US / a,b,7000 ! `` ! 7
             von;nach;Laufzeit / a;b;1.250 ! unit: ms, decimal: comma, columns: {from: von, to: nach, delay: Laufzeit} ! 1250
@@ -176,6 +178,9 @@ class DataTablesTest {
             rtt_us,a,b / a,0,7000 / b,7000,0 ! `` ! the corner "rtt_us" contradicts measured: one-way
             Ping (ms),a,b / a,0,9 / b,9,0 ! `` ! the corner "Ping (ms)" contradicts measured: one-way
             from,to,Latency US / a,b,35 ! `` ! "Latency US" has no unit ... unit: ms
+            from,to,Latency (US) / a,b,35 ! `` ! has no unit ... unit: ms
+            from,to,us_latency / a,b,35 ! `` ! has no unit ... unit: ms
+            from,to,latency_to_us / a,b,35 ! columns: {delay: latency_to_us} ! has no unit
             from,to,delay_eu_us / a,b,35 ! columns: {delay: delay_eu_us} ! has no unit
             US,a,b / a,0,35 / b,35,0 ! `` ! has no unit ... unit: ms
             us-west,a,b / a,0,35 / b,35,0 ! `` ! has no unit ... unit: ms

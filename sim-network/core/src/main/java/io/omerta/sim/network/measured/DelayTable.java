@@ -157,7 +157,11 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
 
     /** Round trips are halved, so a wrong {@code measured} is off by a factor of two. */
     static void refuseContradiction(String what, Heading heading, String remedy, Options options, long line) {
-        if (heading.is(options.roundTrip() ? ".*(oneway|owd).*" : ".*(rtt|ping|roundtrip).*")) {
+        // "one way" and "round trip" may be two words, and "ping" may be a part of another.
+        if (options.roundTrip()
+                ? heading.has("owds?") || heading.is(".*oneway.*")
+                : heading.has("(min|max|avg|mean|median|s)?(rtt|ping)s?\\d*|pingtimes?")
+                        || heading.is(".*roundtrip.*")) {
             throw new DataError(
                     line,
                     what + " " + FileNotes.quote(heading.text()) + " contradicts measured: "

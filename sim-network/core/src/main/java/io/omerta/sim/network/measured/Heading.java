@@ -23,7 +23,7 @@ public record Heading(
     private static final Pattern GLUED = Pattern.compile("(?i)(rtt|delay|latency)(ms|us|ns)\\b");
     private static final Pattern PER_SECOND = Pattern.compile("(?i)(bits?|bytes?)[ _](per[ _])?s(ec|econd)?\\b");
     private static final Pattern GENITIVE = Pattern.compile("(?i)(?<=\\p{L})['\u2019]s\\b");
-    private static final Pattern BRACKETED_US = Pattern.compile("(?i)[(\\[] *us *[)\\]]");
+    private static final Pattern BRACKETED_US = Pattern.compile("[(\\[] *us *[)\\]]");
     private static final String WORDS_OF_TIMES = "(?i)in|min|max|p\\d+|one|way|round|trip";
 
     public static Heading of(String text) {
@@ -52,14 +52,16 @@ public record Heading(
         return new Heading(text, lower(others), units.size() == 1 && !isDoubtful ? units.get(0) : null);
     }
 
-    /** "us" is also a country, as in "Latency US" and "rtt_us_east". It is a unit in brackets, or among words that name only a time. */
+    /** "us" is also a country, as in "Latency US" and "rtt_us_east". It is a unit as "(us)", or after words that name only a time. */
     private static boolean mayBePlace(String text, List<String> words, int index) {
         String word = words.get(index);
         if (!word.equalsIgnoreCase("us") || BRACKETED_US.matcher(text).find()) {
             return false;
         }
         boolean standsOut = word.equals("US") && (words.size() == 1 || !text.equals(text.toUpperCase(Locale.ROOT)));
+        boolean isEnd = index == 0 ? words.size() > 1 : words.get(index - 1).matches("(?i)from|to");
         return standsOut
+                || isEnd
                 || words.stream()
                         .filter(other -> !other.equals(word) && !other.matches(WORDS_OF_TIMES))
                         .map(other -> new Heading(other, lower(List.of(other)), null))
