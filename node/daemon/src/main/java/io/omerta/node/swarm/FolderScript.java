@@ -22,12 +22,12 @@ final class FolderScript {
 
     /**
      * Sets {@code $omerta_shell} to a shell with that option. The dash of Debian 12 and Ubuntu 24.04 lacks it, and the options make their Bash
-     * expand and echo as dash does. BusyBox is the last resort, since it prefers its own programs to those of the image.
+     * start, expand and echo as dash does. BusyBox is the last resort, since it prefers its own programs to those of the image.
      */
     private static final String CHOOSE_SHELL = """
             omerta_shell=sh
             (set -o pipefail) 2>/dev/null ||
-            for omerta_shell in 'bash +B -O xpg_echo -O inherit_errexit' /.omerta/bin/sh sh; do
+            for omerta_shell in 'bash --norc -p +B -O xpg_echo -O inherit_errexit' /.omerta/bin/sh sh; do
             $omerta_shell -c 'set -o pipefail' 2>/dev/null && break
             done
             """;

@@ -11,6 +11,7 @@ import java.util.List;
 record Symptoms(int exitCode, List<String> words) {
     private static final int SETUP_FAILED = 125;
     private static final int KILLED = 137;
+    private static final int BROKEN_PIPE = 141;
 
     Cause cause() {
         return words.contains("unstarted") && (exitCode == SETUP_FAILED || limit() != Cause.NONE)
@@ -29,14 +30,18 @@ record Symptoms(int exitCode, List<String> words) {
         return words.contains("oom") ? Cause.MEMORY : Cause.NONE;
     }
 
-    /** The limit that was reached and the option that raises it, or an empty text. */
+    /** What has ended it and what helps, or an empty text. */
     String problem() {
         return switch (limit()) {
-            case DISK -> "the VM's disk is full" + (words.contains("cut") ? " and the logs are cut short" : "")
-                    + "; raise --disk, or --memory for logs and files outside the task's folder";
+            case DISK ->
+                "the VM's disk is full" + (words.contains("cut") ? " and the logs are cut short" : "")
+                        + "; raise --disk, or --memory for logs and files outside the task's folder";
             case MEMORY -> "the VM ran out of memory; raise --memory";
             case TASK_TIME -> "it was killed at its time limit; raise --task-time";
-            case NONE, SETUP, NOTICE -> "";
+            case NONE, SETUP, NOTICE ->
+                exitCode == BROKEN_PIPE
+                        ? "a command of a pipeline lost its reader, such as head; write (COMMAND || true) | head"
+                        : "";
         };
     }
 }

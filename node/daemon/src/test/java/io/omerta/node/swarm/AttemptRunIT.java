@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,18 +41,20 @@ class AttemptRunIT {
 
     private final class Vm implements Fleet.Machine {
         int breaksAfterBytes = Integer.MAX_VALUE;
+        Map<String, String> environment = Map.of();
 
         @Override
         public int run(String line, Fleet.Reader reader) throws IOException {
             Path script = Files.writeString(folder.resolve("script"), ShellFleet.inFolder(line, folder));
-            Process shell = new ProcessBuilder(
+            ProcessBuilder builder = new ProcessBuilder(
                             "/bin/sh",
                             "-c",
                             "[ -d bin ] || { mkdir bin; busybox --install -s bin; }; HOME=$PWD PATH=$PWD/bin:$PATH; exec sh")
                     .directory(folder.toFile())
                     .redirectInput(script.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+                    .redirectError(ProcessBuilder.Redirect.DISCARD);
+            builder.environment().putAll(environment);
+            Process shell = builder.start();
             byte[] output = shell.getInputStream().readAllBytes();
             reader.read(new ByteArrayInputStream(output, 0, Math.min(output.length, breaksAfterBytes)));
             if (output.length > breaksAfterBytes) {
@@ -155,6 +158,14 @@ class AttemptRunIT {
     @Test
     void aPipelineFailsWithAnyOfItsCommands() throws IOException {
         assertEquals(7, finish(task("(exit 7) | cat\necho survived", "{}")).exitCode());
+    }
+
+    @Test
+    void bashReadsNoStartUpFileWhereItStandsInForDash() throws IOException {
+        assertEquals(0, vm.run("[ ! -x /bin/dash ] || ln -sf /bin/dash bin/sh"));
+        vm.environment = Map.of("BASH_ENV", "" + Files.writeString(folder.resolve("start-up"), "cd /\n"));
+
+        assertEquals(0, finish(task("[ $PWD != / ]", "{}")).exitCode());
     }
 
     /** Debian's and Ubuntu's images have dash as their sh. */

@@ -87,11 +87,19 @@ class TaskScriptTest {
 
     @Test
     void outputThatCannotBeWrittenIsNoResult() throws IOException {
-        TaskScript script = TaskScriptTrial.of("a", "yes | head -c 40000; true");
+        TaskScript script = TaskScriptTrial.of("a", "yes | head -c 40000 || true");
         String said = run("ulimit -f 20\n{\n" + script.result(FIRST) + "} >/dev/null\n" + script.symptoms(FIRST));
 
         assertEquals("cut\n", said);
         assertTrue(new Symptoms(0, List.of(said.strip())).problem().contains("the logs are cut short"));
+    }
+
+    @Test
+    void aPipelineThatItsReaderCutsOffFailsWithAdvice() throws IOException {
+        String said = run(TaskScriptTrial.of("a", "yes | head -n 1").result(FIRST));
+
+        assertEquals("omerta 141 2 0\ny\n", said);
+        assertTrue(new Symptoms(141, List.of()).problem().contains("(COMMAND || true) | head"));
     }
 
     @Test

@@ -51,8 +51,9 @@ public final class TaskScriptTrial {
                         .result(first)));
         assertEquals(
                 "omerta 0 300000 0\n" + "y\n".repeat(150_000),
-                shell.run(of("d2", "sleep 200 & echo $! >/tmp/.omerta-d2/left; yes 2>&- | head -c 300000")
-                                .result(first) + "kill $(cat /tmp/.omerta-d2/left)\n"),
+                shell.run(of("d2", "sleep 200 & echo $! >/tmp/.omerta-d2/left; (yes 2>&- || true) | head -c 300000")
+                                .result(first)
+                        + "kill $(cat /tmp/.omerta-d2/left)\n"),
                 "all of it, though something in the background keeps the output open");
         assertEquals(
                 "omerta 0 5 0\n0027\n",
