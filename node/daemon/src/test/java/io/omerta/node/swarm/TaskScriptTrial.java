@@ -27,7 +27,7 @@ public final class TaskScriptTrial {
         assertTasksWriteAsAnyCommand(shell);
         assertEquals(
                 "omerta 0 8 0\n129\n130\n",
-                shell.run(of("s", "exec 2>&-; for s in HUP INT; do sh -c \"kill -$s \\$\\$\"; echo $?; done")
+                shell.run(of("s", "exec 2>&-; for s in HUP INT; do sh -c \"kill -$s \\$\\$\" || echo $?; done")
                         .result(new Attempt(0, 1))),
                 "signals reach what a task runs");
     }
