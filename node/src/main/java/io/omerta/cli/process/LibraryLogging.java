@@ -16,10 +16,12 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import io.omerta.scenarios.run.model.PluginLog;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -86,6 +88,17 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
             appender.start();
             root.addAppender(appender);
         }
+        java.util.logging.Logger ofJava = java.util.logging.Logger.getLogger("");
+        List.of(ofJava.getHandlers()).forEach(ofJava::removeHandler);
+        ofJava.addHandler(new StreamHandler() {
+            @Override
+            public void publish(LogRecord record) {
+                if (record.getLevel().intValue() >= WARNING.intValue()) {
+                    LoggerFactory.getLogger(String.valueOf(record.getLoggerName()))
+                            .warn(new SimpleFormatter().formatMessage(record), record.getThrown());
+                }
+            }
+        });
     }
 
     private static final class StepOrConsole extends ConsoleAppender<ILoggingEvent> {

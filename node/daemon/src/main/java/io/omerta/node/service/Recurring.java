@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.Set;
@@ -7,27 +8,30 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does something again and again, until it is closed or throws. Times are whole seconds.
+ * Does something again and again, until it is closed. Times are whole seconds. An action that throws is logged, and runs again.
  *
- * <p>All actions share one beat and run in turn, so an idle process wakes once a second for all of them. One that blocks delays the
- * others until the next beat, which gives each a thread.
+ * <p>All actions share one beat, and run in turn on the thread that wakes for it, so an idle process wakes once a second for all of them.
+ * Two threads take the beats alternately. An action that blocks thus delays the others until the next beat, which gives each a thread.
  */
 final class Recurring implements AutoCloseable {
-    private static final ThreadFactory DAEMONS =
-            Thread.ofPlatform().daemon().name("recurring").factory();
-    private static final ExecutorService WORKERS = Executors.newCachedThreadPool(DAEMONS);
+    private static final long BEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("recurring").factory());
     private static final Set<Recurring> OPEN = new CopyOnWriteArraySet<>();
     private static final Queue<Recurring> DUE = new ConcurrentLinkedQueue<>();
 
+    // Guarded by the class.
+    private static int sleepers;
+    private static long lastTakenNanos = System.nanoTime();
+
     static {
-        var unused = Executors.newSingleThreadScheduledExecutor(DAEMONS)
-                .scheduleWithFixedDelay(Recurring::beat, 1, 1, TimeUnit.SECONDS);
+        THREADS.execute(Recurring::keepBeat);
     }
 
     private final String name;
@@ -38,6 +42,9 @@ final class Recurring implements AutoCloseable {
     private long beatsLeft;
 
     private @Nullable Thread runner;
+
+    /** What the last run has thrown, or an empty text. */
+    private String failure = "";
 
     /** @param first the least time before the first run */
     Recurring(String name, Duration first, Duration period, Runnable action) {
@@ -55,13 +62,40 @@ final class Recurring implements AutoCloseable {
         this.beatsLeft = first.isZero() ? 0 : first.toSeconds() + 1;
         OPEN.add(this);
         if (first.isZero()) {
-            WORKERS.execute(this::run);
+            THREADS.execute(this::run);
         }
     }
 
     /** Begins at once, and ends by itself when it is done. */
     static Recurring until(String name, Duration period, BooleanSupplier isDone) {
         return new Recurring(name, Duration.ZERO, period, isDone);
+    }
+
+    /** Ends if it was held up for so long that it has been replaced. */
+    private static void keepBeat() {
+        for (Long atNanos = takeBeat(); atNanos != null; atNanos = takeBeat()) {
+            while (atNanos - System.nanoTime() > 0) {
+                LockSupport.parkNanos(atNanos - System.nanoTime());
+            }
+            if (wakesAsLast()) {
+                start(Recurring::keepBeat);
+            }
+            beat();
+        }
+    }
+
+    /** The time of the first beat for which no thread sleeps; null if two do. */
+    private static synchronized @Nullable Long takeBeat() {
+        if (sleepers == 2) {
+            return null;
+        }
+        sleepers++;
+        lastTakenNanos += BEAT_NANOS + Math.max(0, System.nanoTime() - lastTakenNanos);
+        return lastTakenNanos;
+    }
+
+    private static synchronized boolean wakesAsLast() {
+        return --sleepers == 0;
     }
 
     private static void beat() {
@@ -71,12 +105,17 @@ final class Recurring implements AutoCloseable {
                 DUE.add(each);
             }
         }
-        for (int workers = isHeldUp ? DUE.size() : Math.min(1, DUE.size()); workers > 0; workers--) {
-            try {
-                WORKERS.execute(Recurring::runDue);
-            } catch (OutOfMemoryError noThread) {
-                return; // the next beat tries again, which it would not after an error
-            }
+        for (int helpers = isHeldUp ? DUE.size() - 1 : 0; helpers > 0; helpers--) {
+            start(Recurring::runDue);
+        }
+        runDue();
+    }
+
+    private static void start(Runnable task) {
+        try {
+            THREADS.execute(task);
+        } catch (OutOfMemoryError noThread) {
+            // The next beat tries again, which it would not after an error.
         }
     }
 
@@ -98,13 +137,23 @@ final class Recurring implements AutoCloseable {
             runner = Thread.currentThread();
             runner.setName(name);
         }
-        boolean isOver = true;
+        boolean isOver = false;
         try {
             isOver = isDone.getAsBoolean();
-        } catch (RuntimeException nodeIsStopping) {
-            // Actions catch what they can recover from.
+            failure = "";
+        } catch (RuntimeException | Error thrown) {
+            report(thrown);
         } finally {
             end(isOver);
+        }
+    }
+
+    /** Once for as long as it fails in the same way. One that is closed fails because its node stops. */
+    private void report(Throwable thrown) {
+        if (OPEN.contains(this) && !thrown.toString().equals(failure)) {
+            failure = thrown.toString();
+            System.getLogger(Recurring.class.getName())
+                    .log(Level.WARNING, "the periodic task \"" + name + "\" has failed, and is tried again", thrown);
         }
     }
 
