@@ -238,6 +238,7 @@ final class FolderImport {
 
     private Importer read(NetworkTerms terms, List<byte[]> entries) {
         NodeIdentity self = NodeFolder.inProtocol(identity.get().signer());
+        JournalOwner.require(self.peerId(), formerFile(), entries);
         Chain first = folder.chainOf(self).withArchive(new ChainArchive(folder.root(), self.peerId()));
         try {
             return Importer.read(self, first, TermsFile.encodeAsBefore(terms), entries);

@@ -91,7 +91,10 @@ public final class NodeExamination implements FolderFiles.Parts {
         Optional<Boolean> hasFedJournal = withLedger.flatMap(own -> read("history", () -> readHistory(own)));
         isGood("journal", () -> {
             List<byte[]> journal = readJournal(hasFedJournal.orElseGet(folder.origin()::hadHistory));
-            withLedger.ifPresent(own -> own.past(journal));
+            withLedger.ifPresent(own -> {
+                JournalOwner.require(own.identity().peerId(), folder.journal(), journal);
+                own.past(journal);
+            });
         });
         self.filter(own -> own.terms().awaitsBase())
                 .ifPresent(own -> isGood("import", () -> readImport(own, passphrase)));

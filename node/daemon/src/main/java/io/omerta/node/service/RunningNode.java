@@ -116,6 +116,7 @@ public final class RunningNode implements AutoCloseable {
             FolderFiles files = FolderFiles.require(folder, config, start.passphrase());
             this.identity = files.identity();
             LivePeer.Self self = files.self();
+            JournalOwner.require(identity.peerId(), folder.journal(), file.readAll());
             this.past = files.past();
             this.baseWatch = self.terms().awaitsBase() ? Optional.of(new BaseWatch(this, log)) : Optional.empty();
             history.open(file, self, this::opened);

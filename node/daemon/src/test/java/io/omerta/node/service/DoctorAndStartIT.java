@@ -95,7 +95,7 @@ class DoctorAndStartIT {
 
     private static Set<Mishap> mishapsOf(String name) {
         return switch (name) {
-                // What is left of a configuration may listen on the default ports.
+            // What is left of a configuration may listen on the default ports.
             case "omerta.yaml" -> EnumSet.of(Mishap.OVERWRITTEN);
             case "journal", "origin" -> EnumSet.allOf(Mishap.class);
             case "journal.history" -> EnumSet.of(Mishap.REMOVED);
@@ -112,6 +112,13 @@ class DoctorAndStartIT {
         Path migrated = root.resolve("migrated/ann");
         TestNodes.configure(new NodeFolder(migrated));
         assertEquals(Verdict.USED, compare(asOriginal(migrated), "migrated"));
+        TestNodes.configure(new NodeFolder(root.resolve("v2/ann")));
+        for (String kind : List.of("v2", "v3", "migrated")) {
+            NodeFolder mixed = asOriginal(root.resolve(kind + "/ann"));
+            Files.write(mixed.journal(), Files.readAllBytes(root.resolve(kind + "/bob/journal")));
+            assertTrue(worst(mixed).problem().contains("this is the journal of the node "), kind);
+            assertEquals(Verdict.REFUSED, compare(mixed, "the journal of another node of " + kind));
+        }
         for (String name : List.of("base", "carried")) {
             NodeFolder folder = asOriginal(migrated);
             Mishap.HALVED.befall(folder.root().resolve(name));
@@ -175,12 +182,11 @@ class DoctorAndStartIT {
     /** Returns the verdict of {@code doctor}. */
     private Verdict compare(NodeFolder folder, String what) {
         Finding said = worst(folder);
-        String expected =
-                switch (said.verdict()) {
-                    case USED -> "runs";
-                    case COPIED, LOST -> "runs as a restored node";
-                    case REFUSED -> said.problem();
-                };
+        String expected = switch (said.verdict()) {
+            case USED -> "runs";
+            case COPIED, LOST -> "runs as a restored node";
+            case REFUSED -> said.problem();
+        };
         String done = start(folder);
         if (!done.equals(expected)) {
             disagreements.add(what + ": doctor says " + said + ", and start: " + done + "\n");
