@@ -170,6 +170,8 @@ class ProvidingIT {
                     stored.resolve("omerta-small-" + Architecture.host().word() + ".json"));
         }
         network.await("bob offers", () -> machine("ann", "offers --json").out().contains(network.key("bob")));
+        machine("ann", "request --allow none").refused("needs its provider to be admitted, or named with --from");
+        network.admit("ann", "bob");
 
         LocalNetwork.Result rented = machine("ann", "request --allow none");
 

@@ -65,7 +65,11 @@ public final class DailyPrice {
     }
 
     public boolean isDue(PeerLedger ledger) {
-        return today(ledger) != state.reading().day();
+        return isDue(ledger.nowSeconds());
+    }
+
+    public boolean isDue(long nowSeconds) {
+        return Math.floorDiv(nowSeconds, MoneyTerms.DAY) != state.reading().day();
     }
 
     private static long today(PeerLedger ledger) {
@@ -92,8 +96,8 @@ public final class DailyPrice {
     /** A grant that was too small for a day must not leave prices high for months. */
     private BalancePrice rescaled(long grantMicros) {
         double factor = price().factor();
-        return new BalancePrice(
-                Math.min(factor, Math.max(1, factor * ((double) state.reading().grantMicros() / grantMicros))));
+        return new BalancePrice(Math.min(
+                factor, Math.max(1, factor * ((double) state.reading().grantMicros() / grantMicros))));
     }
 
     /** The factor starts at 1 again. */

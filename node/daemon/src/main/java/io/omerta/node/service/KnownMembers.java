@@ -44,6 +44,12 @@ final class KnownMembers implements Members {
         return now == null ? "" : now.out().orElse("");
     }
 
+    /** {@link Membership#NONE} before the list is open. */
+    Membership list() {
+        NetworkAccess now = access;
+        return now == null ? Membership.NONE : now.get().list();
+    }
+
     /** Whether a peer is the steward or on its list, or the network has no steward. Nobody is before the list is open. */
     boolean isAdmitted(PeerId peer) {
         NetworkAccess now = access;

@@ -58,16 +58,17 @@ final class MarketStatus {
     }
 
     private void addProviders(StatusPage page) {
-        String order =
-                switch (node.providing().market().preference().order()) {
-                    case ADMITTED_FIRST -> "Admitted providers come before the others, and in each group the cheapest comes first."
-                            + " Once " + Ranking.CAUTION_FAILURES_MIN + " admitted providers have broken off, and "
-                            + Ranking.CAUTION_OFFERS_MIN
-                            + " or more make offers, cheap ones that have served this node come first.";
-                    case BY_RISK -> "Admitted providers come before the others, and in each group the cheapest comes first."
-                            + " Other members' complaints move a provider down.";
-                    case CHEAPEST -> "The cheapest comes first.";
-                };
+        String order = switch (node.providing().market().preference().order()) {
+            case ADMITTED_FIRST ->
+                "Only admitted providers are asked, and the cheapest comes first."
+                        + " Once " + Ranking.CAUTION_FAILURES_MIN + " admitted providers have broken off, and "
+                        + Ranking.CAUTION_OFFERS_MIN
+                        + " or more make offers, cheap ones that have served this node come first.";
+            case BY_RISK ->
+                "Only admitted providers are asked, and the cheapest comes first."
+                        + " Other members' complaints move a provider down.";
+            case CHEAPEST -> "The cheapest comes first.";
+        };
         page.heading("Providers")
                 .paragraph(
                         "This node rents from the first provider that has a suitable VM available at a price that it accepts. "

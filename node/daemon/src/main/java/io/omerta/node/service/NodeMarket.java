@@ -14,17 +14,17 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +35,23 @@ final class NodeMarket {
     private static final long GRANT_MICROS_IF_NONE = 160_000_000;
 
     private final Supplier<NodeConfig> config;
+    private final KnownMembers members;
     private final EventLog log;
     private final long joinedGrantMicros;
     private final DailyPrice daily;
     private final Path root;
     private volatile @Nullable ProviderRisks risks;
-    private volatile Predicate<PeerId> isAdmitted = provider -> true;
+    private volatile @Nullable PeerId self;
+
+    /** Whether the account had no money at the last look, and the ledger has taken nothing since. */
+    private volatile boolean isEmpty;
+
+    private Membership list = Membership.NONE;
     private String lastFailure = "";
 
-    NodeMarket(NodeFolder folder, Supplier<NodeConfig> config, EventLog log) {
+    NodeMarket(NodeFolder folder, Supplier<NodeConfig> config, KnownMembers members, EventLog log) {
         this.config = config;
+        this.members = members;
         this.log = log;
         this.root = folder.root();
         this.joinedGrantMicros =
@@ -67,13 +74,14 @@ final class NodeMarket {
                         : joinedGrantMicros > 0 || scale().isPresent()
                                 ? ProviderOrder.ADMITTED_FIRST
                                 : ProviderOrder.CHEAPEST,
-                isAdmitted,
+                provider -> provider.equals(self) || members.isAdmitted(provider),
                 scale().orElse(BalancePrice.START),
                 known);
     }
 
     /** Ranks providers by risk from now on, and returns what has to be shared with the neighbours. Complaints name the network, so they need its base. */
     Optional<ProviderRisks> openRisks(LivePeer peer, NodeIdentity identity) {
+        self = identity.peerId();
         if (!peer.terms().awaitsBase()) {
             risks = new ProviderRisks(
                     root,
@@ -86,6 +94,12 @@ final class NodeMarket {
     }
 
     AutoCloseable watch(LivePeer peer) {
+        peer.book().ofLedger().listen(new V3Observer() {
+            @Override
+            public void taken(Statement statement) {
+                isEmpty = false;
+            }
+        });
         return new Recurring("market", Duration.ZERO, Duration.ofSeconds(3), () -> {
             try {
                 step(peer);
@@ -101,25 +115,39 @@ final class NodeMarket {
         });
     }
 
+    /** Wakes the peer's thread only if the price may change. */
     private void step(LivePeer peer) throws IOException {
-        isAdmitted = peer.look(NodeMarket::admitted).join();
+        Membership now = members.list();
+        if (!now.equals(list)) {
+            list = now;
+            isEmpty = false;
+        }
         ProviderRisks known = risks;
         if (known != null) {
-            known.follow(peer.look(Peer::members).join());
+            known.follow(now);
         }
         if (scale().isEmpty()) {
             daily.reset();
             return;
         }
-        Optional<DailyPrice.Reading> due = peer.look(own -> Optional.of(own.ledger())
-                        .filter(daily::isDue)
-                        .map(ledger -> DailyPrice.Reading.of(ledger, grantMicros(own))))
-                .join();
-        // An account keeps a few fees, so it is empty only until its first money has arrived.
-        if (due.isPresent() && due.get().holdingMicros() > 0) {
+        if (isEmpty || !daily.isDue(peer.nowMillis() / 1_000)) {
+            return;
+        }
+        Optional<DailyPrice.Reading> due = peer.look(this::read).join();
+        if (due.isPresent()) {
             daily.update(due.get());
             log.info("price updated", "now", daily.explanation());
         }
+    }
+
+    private Optional<DailyPrice.Reading> read(Peer peer) {
+        if (!daily.isDue(peer.ledger())) {
+            return Optional.empty();
+        }
+        DailyPrice.Reading reading = DailyPrice.Reading.of(peer.ledger(), grantMicros(peer));
+        // An account keeps a few fees, so it is empty only until its first money has arrived.
+        isEmpty = reading.holdingMicros() == 0;
+        return isEmpty ? Optional.empty() : Optional.of(reading);
     }
 
     private long grantMicros(Peer peer) {
@@ -127,14 +155,6 @@ final class NodeMarket {
                 .filter(micros -> micros > 0)
                 .findFirst()
                 .orElse(GRANT_MICROS_IF_NONE);
-    }
-
-    private static Predicate<PeerId> admitted(Peer peer) {
-        Membership list = peer.members();
-        PeerId self = peer.chain().owner();
-        List<PeerId> anchors = peer.ledger().anchors();
-        return provider ->
-                list.number() == 0 || list.isListed(provider) || provider.equals(self) || anchors.contains(provider);
     }
 
     boolean isFree() {

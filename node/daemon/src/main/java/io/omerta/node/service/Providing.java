@@ -51,7 +51,7 @@ final class Providing {
         this.members = new KnownMembers(names);
         this.clock = start.clock();
         this.log = start.log();
-        this.market = new NodeMarket(folder, config, log);
+        this.market = new NodeMarket(folder, config, members, log);
         this.pause = new OfferPause(folder.root());
         this.rules = new AvailabilityWatch(() -> RentingSettings.rules(config.get()), SystemSensors::new);
     }

@@ -15,12 +15,15 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.JobFleet;
+import io.omerta.node.rent.consumer.JobFleets;
+import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.RankedOffer;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Preference;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
@@ -303,7 +306,7 @@ class PricesTest {
     }
 
     @Test
-    void anAdmittedProviderIsAskedFirstUnlessItIsUnaffordableOrAnotherIsNamed() {
+    void aProviderThatIsNotAdmittedIsAskedOnlyIfItIsNamed() {
         PeerId stranger = offers(1, Credits.MICROS, 1);
         PeerId member = offers(2, 5 * Credits.MICROS, 1);
         offers.put(member, offers.get(member).with("factor_permille", 2_500));
@@ -315,16 +318,44 @@ class PricesTest {
         walletMicros = 2 * Credits.MICROS;
         assertTrue(refusal(ANY).endsWith("too little money"));
 
-        assertEquals(List.of(member, stranger, stranger, stranger), asked);
+        walletMicros = Long.MAX_VALUE;
+        Note free = offers.put(member, Note.read(offers.get(member).encode()).with("free", 0));
+        assertTrue(refusal(ANY).startsWith("all matching VMs are taken"));
+        offers.remove(member);
+        assertTrue(refusal(ANY).contains("one needs its provider to be admitted, or named with --from"));
+        offers.put(member, free);
+        walletMicros = 2 * Credits.MICROS;
+
+        assertEquals(List.of(member, stranger), asked);
         assertEquals(
                 "admitted, skipped since this node cannot pay for it",
                 RankedOffer.of(tenant.offers(), ANY, tenant).get(1).reason());
         walletMicros = Long.MAX_VALUE;
         assertEquals(
-                List.of("admitted, cheapest; 2.5 x its configured price, by its balance", "not admitted; fixed price"),
+                List.of(
+                        "admitted, cheapest; 2.5 x its configured price, by its balance",
+                        "not admitted, skipped since it needs its provider to be admitted, or named with --from; fixed price"),
                 RankedOffer.of(tenant.offers(), ANY, tenant).stream()
                         .map(offer -> offer.reason() + "; " + offer.pricing())
                         .toList());
+    }
+
+    @Test
+    void aJobHasNoPlaceAtAProviderThatIsNotAdmittedUnlessItNamesIt() throws IOException {
+        PeerId stranger = offers(1, Credits.MICROS, 1);
+        PeerId member = offers(2, 5 * Credits.MICROS, 0);
+        List.of(stranger, member).forEach(each -> offers.get(each).with("networks", Value.Bool.TRUE));
+        tenant.providerRecords()
+                .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, member::equals, BalancePrice.START));
+
+        assertEquals(List.of(member), providersOfAJob(ANY));
+        assertEquals(List.of(stranger), providersOfAJob(ANY.from(stranger)));
+    }
+
+    private List<PeerId> providersOfAJob(Wish wish) throws IOException {
+        JobOrder order = new JobOrder("abc", 1, "true", "", 1, 1, Long.MAX_VALUE, false, wish.request(), 0);
+        return new JobFleets(tenant, folder, Members.UNKNOWN)
+                .survey().of(order).places().stream().map(Fleet.Place::provider).toList();
     }
 
     @Test
@@ -383,7 +414,7 @@ class PricesTest {
 
         refusal(ANY);
 
-        assertEquals(List.of(member, stranger), asked);
+        assertEquals(List.of(member), asked);
     }
 
     @Test
@@ -435,28 +466,29 @@ class PricesTest {
 
         PeerId friend = offers(2, 0, 1);
         offers.put(friend, offers.get(friend).with("lease", new Value.Bool(true)));
-        refusal(ANY);
+        Wish both = new Wish(List.of(member, friend), "small", ANY.size(), 3_600, Long.MAX_VALUE, List.of(), "");
+        refusal(both);
         assertEquals(List.of(friend), asked);
 
         paymentObstacle = "";
-        refusal(ANY);
+        refusal(both);
         assertEquals(List.of(friend, member, friend), asked);
     }
 
     @Test
     void whileANodeCannotPayYetPaidOffersAreListedAsSkippedAndNotAsked() {
-        PeerId member = offers(1, Credits.MICROS, 1);
+        offers(1, Credits.MICROS, 1);
         PeerId friend = offers(2, 0, 1);
         offers.put(friend, offers.get(friend).with("lease", new Value.Bool(true)));
         tenant.providerRecords()
-                .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, member::equals, BalancePrice.START));
+                .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, any -> true, BalancePrice.START));
         paymentObstacle = "this node was restored";
 
         List<RankedOffer> listed = RankedOffer.of(tenant.offers(), ANY, tenant);
         List<String> said = refusal(ANY).lines().toList();
 
         assertEquals(
-                List.of("not admitted", "admitted, skipped since this node cannot pay yet"),
+                List.of("admitted, cheapest", "admitted, skipped since this node cannot pay yet"),
                 listed.stream().map(RankedOffer::reason).toList());
         assertEquals(List.of(listed.get(0).offer().provider()), asked);
         assertTrue(said.get(0).startsWith(ProviderRecords.id(friend) + ": "), said.get(0));
@@ -507,7 +539,7 @@ class PricesTest {
                 twelveHours.get().with("renews", Value.Bool.TRUE).with("seconds_left", 14 * 3_600), 14 * 3_600L);
 
         expected.forEach((note, seconds) -> {
-            Offer offer = Offer.of(provider, note, 0);
+            Offer offer = Offer.of(provider, note, 0, true);
             assertEquals(seconds, offer.secondsMax());
             assertTrue(offer.suits(new Wish(List.of(), "small", ANY.size(), seconds, Long.MAX_VALUE, List.of(), "")));
             assertFalse(

@@ -23,7 +23,7 @@ class MarketPageIT {
         try (RunningNode node = StoredFolders.resume(folder, clock)) {
             String page = NodeHttp.page(node, new NodeAdmin(node), new MarketStatus(node));
 
-            assertEquals(hasGrant, page.contains("Admitted providers come before the others"), page);
+            assertEquals(hasGrant, page.contains("Only admitted providers are asked"), page);
             assertEquals(hasGrant, page.contains("divided by the grant"), page);
             assertEquals(!hasGrant, page.contains("Pricing: fixed."), page);
         }

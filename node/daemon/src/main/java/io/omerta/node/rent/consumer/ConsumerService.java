@@ -139,8 +139,10 @@ public final class ConsumerService implements AutoCloseable {
     /** Asks all peers that can be reached what they offer; the cheapest first, then the nearest. */
     public List<Offer> offers() {
         AtomicBoolean refused = new AtomicBoolean();
-        List<Offer> offers =
-                OfferSurvey.of(ports, why -> refused.compareAndSet(false, why.equals(OfferTerms.ONLY_MEMBERS)));
+        List<Offer> offers = OfferSurvey.of(
+                ports,
+                records.preference().isAdmitted(),
+                why -> refused.compareAndSet(false, why.equals(OfferTerms.ONLY_MEMBERS)));
         lacksAdmission = refused.get();
         return offers;
     }

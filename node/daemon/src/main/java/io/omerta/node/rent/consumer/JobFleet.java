@@ -96,15 +96,19 @@ public final class JobFleet implements Fleet {
         return Offer.bound(wish, offers, tenant.ownPrice());
     }
 
+    private Wish asNamed(Wish bounded, Offer offer) {
+        return named.isEmpty() ? bounded : bounded.from(offer.provider());
+    }
+
     /** See {@link Offer#lacks}. */
     String lacks(Offer offer, List<Offer> all) {
-        return offer.lacks(bounded(all));
+        return offer.lacks(asNamed(bounded(all), offer));
     }
 
     List<Place> places(List<Offer> offers) {
         Wish bounded = bounded(offers);
         List<Offer> suiting = offers.stream()
-                .filter(offer -> isAllowed(offer.provider()) && offer.wouldSuit(bounded))
+                .filter(offer -> isAllowed(offer.provider()) && offer.wouldSuit(asNamed(bounded, offer)))
                 .toList();
         reckoned = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer));
         return suiting.stream()

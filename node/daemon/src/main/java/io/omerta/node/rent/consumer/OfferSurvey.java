@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Asks peers what they rent out. */
 final class OfferSurvey {
@@ -22,9 +23,9 @@ final class OfferSurvey {
      *
      * @param refused is told why a peer makes none
      */
-    static List<Offer> of(ConsumerService.Ports ports, Consumer<String> refused) {
+    static List<Offer> of(ConsumerService.Ports ports, Predicate<PeerId> isAdmitted, Consumer<String> refused) {
         List<CompletableFuture<Optional<Offer>>> asked = ports.neighbours().get().stream()
-                .map(peer -> ask(ports, peer, refused))
+                .map(peer -> ask(ports, peer, peer.equals(ports.self()) || isAdmitted.test(peer), refused))
                 .toList();
         return asked.stream()
                 .flatMap(answer -> answer.join().stream())
@@ -37,7 +38,7 @@ final class OfferSurvey {
 
     /** Nothing if the peer does not rent out, or not to this node, or does not answer. */
     private static CompletableFuture<Optional<Offer>> ask(
-            ConsumerService.Ports ports, PeerId peer, Consumer<String> refused) {
+            ConsumerService.Ports ports, PeerId peer, boolean isAdmitted, Consumer<String> refused) {
         long began = System.nanoTime();
         // Without these two fields, a provider of release 0.5 offers neither free leases nor arm64.
         return ports.asking()
@@ -56,7 +57,7 @@ final class OfferSurvey {
                 })
                 .thenApply(answer -> answer.filter(note -> note.about().equals("offer"))
                         .filter(note -> note.truth("lease") == (note.number("micros_per_hour") == 0))
-                        .map(note -> Offer.of(peer, note, (System.nanoTime() - began) / 1e6)))
+                        .map(note -> Offer.of(peer, note, (System.nanoTime() - began) / 1e6, isAdmitted)))
                 .exceptionally(silent -> Optional.empty());
     }
 }

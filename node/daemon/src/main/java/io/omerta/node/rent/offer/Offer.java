@@ -25,6 +25,7 @@ import java.util.LongSummaryStatistics;
  * @param secondsLeft until the provider's hours end for the day
  * @param factorPermille by which the provider says that its balance scales its price; 0 for a fixed price
  * @param lockSeconds what the smallest lock that the provider accepts must pay for
+ * @param isAdmitted by this node's member list
  */
 public record Offer(
         PeerId provider,
@@ -44,7 +45,8 @@ public record Offer(
         Architecture architecture,
         long secondsLeft,
         long factorPermille,
-        long lockSeconds) {
+        long lockSeconds,
+        boolean isAdmitted) {
     /** A lock must cover so much, which is the most that is paid ahead. */
     public static final long SECONDS_MIN = 60;
 
@@ -59,7 +61,7 @@ public record Offer(
 
     private static final long SESSION_HOURS_MAX = 24;
 
-    public static Offer of(PeerId provider, Note answer, double roundTripMillis) {
+    public static Offer of(PeerId provider, Note answer, double roundTripMillis, boolean isAdmitted) {
         HourlyPrice bySize =
                 new HourlyPrice(answer.number("base_micros"), answer.number("cpu_micros"), answer.number("gib_micros"));
         return new Offer(
@@ -82,7 +84,8 @@ public record Offer(
                 ImageNotes.architecture(answer),
                 answer.number("seconds_left", Long.MAX_VALUE),
                 answer.number("factor_permille"),
-                Math.max(SECONDS_MIN, Math.min(answer.number("lock_seconds", LOCK_SECONDS_MAX), LOCK_SECONDS_MAX)));
+                Math.max(SECONDS_MIN, Math.min(answer.number("lock_seconds", LOCK_SECONDS_MAX), LOCK_SECONDS_MAX)),
+                isAdmitted);
     }
 
     /** The longest session with a provider that offers so many hours. */
@@ -159,6 +162,10 @@ public record Offer(
     public String lacks(Wish wish) {
         if (!wish.from().isEmpty() && !wish.from().contains(provider)) {
             return "is another provider's";
+        }
+        // A provider reads all that its VM gets, and anybody who has seen an invite can make an offer.
+        if (wish.from().isEmpty() && !isAdmitted) {
+            return "needs its provider to be admitted, or named with --from";
         }
         String needed = wish.start().architecture();
         if (!needed.isEmpty() && !needed.equals(architecture.word())) {

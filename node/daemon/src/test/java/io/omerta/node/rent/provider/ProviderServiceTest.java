@@ -209,7 +209,7 @@ class ProviderServiceTest {
     private Offer offer() throws IOException {
         Note answer = landlord.answer(CONSUMER, Note.about("offers"));
         assertNotNull(answer);
-        return Offer.of(OTHER, answer, 0);
+        return Offer.of(OTHER, answer, 0, true);
     }
 
     @Test
