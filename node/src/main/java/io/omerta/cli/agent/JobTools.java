@@ -114,7 +114,7 @@ final class JobTools {
                 && view.path("machines_coming").asInt() == 0) {
             spending.jobSettled(
                     view.path("id").asText(),
-                    OptionalLong.of(Amount.micros(view.path("credits").asText())));
+                    OptionalLong.of(MachineTools.micros(view, "credits") + MachineTools.micros(view, "credits_fees")));
         }
     }
 

@@ -257,6 +257,7 @@ public final class MachineTools {
         String id = running(arguments.text("machine"));
         long seconds = arguments.number("minutes", 1) * 60;
         long microsPerHour = Amount.micros(entry(id).path("credits_per_hour").asText());
+        long feesBefore = micros(entry(id), "credits_fees");
         long unused = leftMicros();
         String reservation = spending.extend(id, seconds, microsPerHour);
         try {
@@ -265,7 +266,8 @@ public final class MachineTools {
         } catch (VmLostException unknown) {
             throw unknown; // the renewal goes on if the VM comes back
         } catch (RentException refused) {
-            spending.dropped(reservation); // not after a cancelled call, whose renewal goes on
+            // Not after a cancelled call, whose renewal goes on.
+            spending.notExtended(reservation, micros(entry(id), "credits_fees") - feesBefore);
             throw refused;
         }
     }
@@ -366,6 +368,12 @@ public final class MachineTools {
         return machines.list()
                 .valueStream()
                 .anyMatch(machine -> machine.path("id").asText().equals(id)
-                        && !machine.path("credits_at_most").equals(machine.path("credits_paid")));
+                        && micros(machine, "credits_at_most")
+                                > micros(machine, "credits_paid") + micros(machine, "credits_fees"));
+    }
+
+    /** 0 if the node does not give it. */
+    static long micros(JsonNode answer, String field) {
+        return Amount.micros(answer.path(field).asText("0"));
     }
 }

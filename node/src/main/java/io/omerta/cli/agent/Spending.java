@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.rental.LockFees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -50,11 +51,21 @@ final class Spending {
     }
 
     /** A VM that an agent has, or more time for one; a sum counts as one hour. */
-    record Entry(long sinceMillis, long millis, long microsPerHour) {
+    record Entry(long sinceMillis, long millis, long microsPerHour, long feesMicros) {
+        static Entry ofTime(long sinceMillis, long seconds, long microsPerHour) {
+            long feesMicros = microsPerHour == 0 ? 0 : LockFees.of(seconds);
+            return new Entry(sinceMillis, Math.multiplyExact(seconds, 1_000L), microsPerHour, feesMicros);
+        }
+
+        static Entry ofSum(long sinceMillis, long micros) {
+            return new Entry(sinceMillis, HOUR_MILLIS, micros, 0);
+        }
+
         long micros() {
             // In two parts, as the price times the milliseconds may have more than 64 bits.
             return Math.multiplyExact(microsPerHour / HOUR_MILLIS, millis)
-                    + (microsPerHour % HOUR_MILLIS * millis + HOUR_MILLIS - 1) / HOUR_MILLIS;
+                    + (microsPerHour % HOUR_MILLIS * millis + HOUR_MILLIS - 1) / HOUR_MILLIS
+                    + feesMicros;
         }
     }
 
@@ -80,14 +91,15 @@ final class Spending {
     long reserve(String key, long seconds, long most) throws IOException {
         return changed(entries -> {
             long left = left(entries);
-            long rate = Math.min(most, Math.floorDiv(Math.multiplyExact(left, 3_600L), seconds));
+            long forTime = Math.max(0, left - LockFees.of(seconds));
+            long rate = Math.min(most, Math.floorDiv(Math.multiplyExact(forTime, 3_600L), seconds));
             if (left == 0 || (rate < 1 && most > 0)) {
                 throw new ToolException("agents may spend " + Amount.text(limitMicros) + " credits in 24 hours, and "
                         + Amount.text(left)
                         + " are left; release a VM, rent for a shorter time, or ask the owner of this node, who"
                         + " sets the limit with --spend");
             }
-            entries.put(key, new Entry(nowMillis.getAsLong(), Math.multiplyExact(seconds, 1_000L), rate));
+            entries.put(key, Entry.ofTime(nowMillis.getAsLong(), seconds, rate));
             return rate;
         });
     }
@@ -97,7 +109,7 @@ final class Spending {
         boolean unused = changed(entries -> {
             Entry reserved = entries.remove(key);
             if (reserved != null) {
-                entries.put(machine, new Entry(reserved.sinceMillis(), reserved.millis(), microsPerHour));
+                entries.put(machine, Entry.ofTime(reserved.sinceMillis(), reserved.millis() / 1_000, microsPerHour));
             }
             return true;
         });
@@ -106,7 +118,7 @@ final class Spending {
     /**
      * Sets money aside for more time of a VM. It counts from now until 24 hours after that time begins.
      *
-     * @return the key for {@link #dropped}
+     * @return the key for {@link #notExtended}
      * @throws ToolException if too little is left
      */
     String extend(String machine, long seconds, long microsPerHour) throws IOException {
@@ -117,7 +129,7 @@ final class Spending {
                             each.getValue().sinceMillis() + each.getValue().millis())
                     .max()
                     .orElseGet(nowMillis);
-            Entry more = new Entry(from, Math.multiplyExact(seconds, 1_000L), microsPerHour);
+            Entry more = Entry.ofTime(from, seconds, microsPerHour);
             if (more.micros() > left(entries)) {
                 throw new ToolException("that time costs " + Amount.text(more.micros())
                         + " credits, and you may still spend " + Amount.text(left(entries))
@@ -136,6 +148,20 @@ final class Spending {
     /** It was not rented after all. */
     void dropped(String key) throws IOException {
         boolean unused = changed(entries -> entries.remove(key) != null);
+    }
+
+    /** The time was not added, but the attempt may have burnt a fee. */
+    void notExtended(String key, long feesMicros) throws IOException {
+        boolean unused = changed(entries -> {
+            entries.remove(key);
+            if (feesMicros > 0) {
+                entries.merge(
+                        machineOf(key) + EXTENSION + "in vain",
+                        new Entry(nowMillis.getAsLong(), 0, 0, feesMicros),
+                        (old, more) -> new Entry(more.sinceMillis(), 0, 0, old.feesMicros() + feesMicros));
+            }
+            return true;
+        });
     }
 
     /** Lets VMs that have ended count with their costs, by id, in place of their time and their extensions. */
@@ -164,7 +190,7 @@ final class Spending {
         long micros = keys.contains(machine)
                 ? costMicros
                 : Math.min(costMicros, parts.stream().mapToLong(Entry::micros).sum());
-        entries.put(keys.contains(machine) ? machine : keys.get(0), new Entry(since, HOUR_MILLIS, micros));
+        entries.put(keys.contains(machine) ? machine : keys.get(0), Entry.ofSum(since, micros));
     }
 
     /** What agents have rented, and may use. */
@@ -188,11 +214,15 @@ final class Spending {
     }
 
     private Entry sum(long micros) {
-        return new Entry(nowMillis.getAsLong(), HOUR_MILLIS, micros);
+        return Entry.ofSum(nowMillis.getAsLong(), micros);
     }
 
     void jobStarted(String key, String job, long micros) throws IOException {
-        rented(key, OPEN_JOB + job, micros);
+        boolean unused = changed(entries -> {
+            entries.remove(key);
+            entries.put(OPEN_JOB + job, sum(micros));
+            return true;
+        });
     }
 
     /** From now on a job counts for 24 hours with its cost or, if that is unknown, with its limit. */

@@ -56,9 +56,9 @@ class MachineToolsTest {
     void aMachineCostsNoMoreAnHourThanIsLeftForIt() throws Exception {
         JsonNode rented = json("machine_rent", Map.of("minutes", 120));
         assertEquals(
-                5 * Credits.MICROS,
+                4_998_500, // the rest is for the fees of three locks
                 node.last("request").path("micros_per_hour_max").asLong());
-        assertEquals("6", rented.path("credits_left").asText(), "it was had for 2 credits an hour");
+        assertEquals("5.997", rented.path("credits_left").asText(), "it was had for 2 credits an hour");
         assertEquals(rented.path("id"), node.last("keep").path("id"));
     }
 
@@ -66,7 +66,8 @@ class MachineToolsTest {
     void anExtensionCountsAgainstTheLimitUnlessItIsRefusedOrReleased() throws Exception {
         String id = json("machine_rent", Map.of("minutes", 60)).path("id").asText();
         Map<String, Object> twoHours = Map.of("machine", id, "minutes", 120);
-        assertEquals("4", json("machine_extend", twoHours).path("credits_left").asText());
+        assertEquals(
+                "3.996", json("machine_extend", twoHours).path("credits_left").asText());
         assertEquals(
                 2 * Credits.MICROS,
                 node.last("extend").path("micros_per_hour_max").asLong());
@@ -77,8 +78,15 @@ class MachineToolsTest {
                 () -> call("machine_extend", Map.of("machine", node.rentedByHand(), "minutes", 1)));
         assertEquals(7_200, node.last("extend").path("seconds").asLong(), "the node was not asked");
         node.refuse("the price has risen");
-        assertThrows(RentException.class, () -> call("machine_extend", twoHours));
-        assertEquals("4", json("machine_list", Map.of()).path("credits_left").asText());
+        Map<String, Object> oneHour = Map.of("machine", id, "minutes", 60);
+        assertThrows(RentException.class, () -> call("machine_extend", oneHour));
+        assertEquals(
+                "3.996", json("machine_list", Map.of()).path("credits_left").asText());
+        node.burnsFees();
+        assertThrows(RentException.class, () -> call("machine_extend", oneHour));
+        assertThrows(RentException.class, () -> call("machine_extend", oneHour));
+        assertEquals(
+                "3.994", json("machine_list", Map.of()).path("credits_left").asText());
 
         call("machine_release", Map.of("machine", id));
         assertEquals("9.75", json("machine_list", Map.of()).path("credits_left").asText());
@@ -107,14 +115,15 @@ class MachineToolsTest {
 
     @Test
     void aVmThatItsProviderHasEndedLeavesTheRestForAnotherOne() throws Exception {
-        String id = json("machine_rent", Map.of("minutes", 300)).path("id").asText();
-        assertEquals("0", json("machine_list", Map.of()).path("credits_left").asText());
+        String id = json("machine_rent", Map.of("minutes", 299)).path("id").asText();
+        assertEquals(
+                "0.024333", json("machine_list", Map.of()).path("credits_left").asText());
         node.end(id, "0.012", "the provider has ended the session");
 
         JsonNode next = json("machine_rent", Map.of("minutes", 240));
         call("machine_release", Map.of("machine", next.path("id").asText()));
 
-        assertEquals("1.988", next.path("credits_left").asText());
+        assertEquals("1.981", next.path("credits_left").asText());
         assertEquals(
                 "9.738", json("machine_list", Map.of()).path("credits_left").asText());
     }
@@ -202,7 +211,7 @@ class MachineToolsTest {
         node.refuseAfterBoot("the machine runs, but its SSH server does not answer");
         assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 30)));
         JsonNode before = json("machine_list", Map.of());
-        assertEquals("9", before.path("credits_left").asText(), "until the node has ended it");
+        assertEquals("8.999", before.path("credits_left").asText(), "until the node has ended it");
         node.end(before.at("/machines/0/id").asText(), "0.04", "it was released");
         assertEquals(
                 "9.96", json("machine_offers", Map.of()).path("credits_left").asText());

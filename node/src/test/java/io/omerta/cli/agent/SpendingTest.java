@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.omerta.node.rent.Credits;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ class SpendingTest {
         Thread.currentThread().interrupt();
         try {
             assertEquals(Credits.MICROS, spending.reserve("a", HOUR_SECONDS, Credits.MICROS));
-            assertEquals(9 * Credits.MICROS, spending.leftMicros());
+            assertEquals(8_999_000, spending.leftMicros());
         } finally {
             boolean unused = Thread.interrupted();
         }
@@ -46,8 +47,8 @@ class SpendingTest {
     @Test
     void whatAMachineMayCostIsLeftOverByTheOthers() throws IOException {
         assertEquals(3 * Credits.MICROS, spending.reserve("a", 2 * HOUR_SECONDS, 3 * Credits.MICROS));
-        assertEquals(4 * Credits.MICROS, spending.leftMicros());
-        assertEquals(2 * Credits.MICROS, spending.reserve("b", 2 * HOUR_SECONDS, Long.MAX_VALUE));
+        assertEquals(3_997_000, spending.leftMicros(), "two hours may take three locks");
+        assertEquals(1_997_000, spending.reserve("b", 2 * HOUR_SECONDS, Long.MAX_VALUE));
         ToolException none = assertThrows(ToolException.class, () -> spending.reserve("c", 1, Long.MAX_VALUE));
         assertEquals(
                 "agents may spend 10 credits in 24 hours, and 0 are left; release a VM, rent for a shorter time, or ask the"
@@ -58,15 +59,26 @@ class SpendingTest {
     @Test
     void theLargestLimitIsCountedToo() throws IOException {
         Spending rich = spending(2_000_000_000);
-        assertEquals(1_000_000_000 * Credits.MICROS, rich.reserve("a", 2 * HOUR_SECONDS, Long.MAX_VALUE));
+        assertEquals(1_000_000_000 * Credits.MICROS - 1_500, rich.reserve("a", 2 * HOUR_SECONDS, Long.MAX_VALUE));
         assertEquals(0, rich.leftMicros());
+    }
+
+    @Test
+    void aFreeVmHasNoFeeAndAFileWithoutFeesIsRead() throws IOException {
+        assertEquals(0, spending.reserve("free", HOUR_SECONDS, 0));
+        assertEquals(10 * Credits.MICROS, spending.leftMicros());
+
+        Files.writeString(
+                folder.resolve("agents/spent.json"),
+                "{\"old\": {\"sinceMillis\": " + now + ", \"millis\": 3600000, \"microsPerHour\": 1000000}}");
+        assertEquals(9 * Credits.MICROS, spending.leftMicros());
     }
 
     @Test
     void theCheaperPriceThatWasFoundCounts() throws IOException {
         long unused = spending.reserve("reservation", HOUR_SECONDS, Long.MAX_VALUE);
         spending.rented("reservation", "machine", 2 * Credits.MICROS);
-        assertEquals(8 * Credits.MICROS, spending.leftMicros());
+        assertEquals(7_999_000, spending.leftMicros());
         assertEquals(List.of("machine"), spending.machines());
     }
 
@@ -98,14 +110,14 @@ class SpendingTest {
 
         for (int call = 0; call < 2; call++) {
             spending.ended(Map.of("machine", 8 * Credits.MICROS));
-            assertEquals(7 * Credits.MICROS, spending.leftMicros());
+            assertEquals(6_977_000, spending.leftMicros());
         }
     }
 
     @Test
     void startingAgainDoesNotRenewTheLimitAndADayDoes() throws IOException {
         long unused = spending.reserve("machine", HOUR_SECONDS, 6 * Credits.MICROS);
-        assertEquals(4 * Credits.MICROS, spending(10).leftMicros());
+        assertEquals(3_999_000, spending(10).leftMicros());
         assertEquals(0, spending(5).leftMicros(), "the owner has lowered it");
         now += Spending.SPAN.toMillis() + 1;
         assertEquals(10 * Credits.MICROS, spending(10).leftMicros());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.wallet.Amount;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -28,6 +29,7 @@ final class StandInDesk implements AutoCloseable {
     private final Map<String, ObjectNode> machines = new ConcurrentSkipListMap<>();
     private volatile String refusal = "";
     private volatile boolean booting;
+    private volatile boolean burnsFees;
 
     private StandInDesk(ServerSocketChannel server) {
         this.server = server;
@@ -70,6 +72,11 @@ final class StandInDesk implements AutoCloseable {
 
     void refuse(String reason) {
         refusal = reason;
+    }
+
+    /** Lets each extension fail only after its lock. */
+    void burnsFees() {
+        burnsFees = true;
     }
 
     /** Lets machines run for a moment before nothing comes of them. */
@@ -130,6 +137,10 @@ final class StandInDesk implements AutoCloseable {
                 machines.values().forEach(list::add);
             }
             case "extend" -> {
+                if (burnsFees) {
+                    ObjectNode machine = entry(command.path("id").asText());
+                    machine.put("credits_fees", Amount.text(MachineTools.micros(machine, "credits_fees") + 1_000));
+                }
                 if (!refusal.isEmpty()) {
                     return done.put("error", refusal);
                 }
@@ -149,8 +160,8 @@ final class StandInDesk implements AutoCloseable {
                 return done.put("error", "the connection broke");
             }
             case "release" -> end(command.path("id").asText(), "0.25", "it was released");
-            case "provider" -> done.put(
-                    "provider", command.path("name").asText().equals("lab") ? "cd".repeat(32) : "");
+            case "provider" ->
+                done.put("provider", command.path("name").asText().equals("lab") ? "cd".repeat(32) : "");
             default -> done.putArray("offers");
         }
         ObjectNode answer = JSON.createObjectNode();

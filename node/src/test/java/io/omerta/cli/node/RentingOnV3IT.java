@@ -172,7 +172,7 @@ class RentingOnV3IT {
         network.await("the lab knows bob", () -> balance("lab", "bob") == GRANT);
         Path disk = Files.writeString(temporary.resolve("disk"), "private".repeat(1_024));
         ClientTools.addImage(network.folder("bob"), "own", "--root", disk);
-        atBob("swarm", "run", "--count=1", "--sum=0.05", "--", "true").refused("the least that does is 0.06");
+        atBob("swarm", "run", "--count=1", "--sum=0.05", "--", "true").refused("the least that does is 0.061");
 
         String out = atBob(
                         "swarm",
@@ -189,8 +189,9 @@ class RentingOnV3IT {
         network.await("the lab is paid", () -> balance("bob", "lab") > GRANT);
         assertTrue(balance("bob", "lab") <= GRANT + 150_000);
         File parts = network.folder("lab").images().resolve("parts").toFile();
-        network.await("the disk is deleted", () -> Stream.of(parts.listFiles())
-                .noneMatch(part -> part.length() == 7 * 1_024));
+        network.await(
+                "the disk is deleted",
+                () -> Stream.of(parts.listFiles()).noneMatch(part -> part.length() == 7 * 1_024));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.rental.LockFees;
+
 /** Extends the rentals of busy VMs within the spending limit, and knows when a VM has too little time for another task. */
 final class Extensions {
     /** A provider may need two hours to accept the lock of a stranger. */
@@ -36,9 +38,11 @@ final class Extensions {
     private void extend(Vm vm) {
         vm.firstAskedMillis = Math.min(vm.firstAskedMillis, board.nowMillis);
         long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
-        long seconds = Math.min(
-                Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN),
-                microsPerSecond == 0 ? Long.MAX_VALUE : board.freeMicros() / microsPerSecond - AHEAD_SECONDS);
+        long wantedSeconds = Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN);
+        long feesMicros = microsPerSecond == 0 ? 0 : LockFees.MICROS + LockFees.ofRenewals(wantedSeconds);
+        long seconds = microsPerSecond == 0
+                ? wantedSeconds
+                : Math.min(wantedSeconds, (board.freeMicros() - feesMicros) / microsPerSecond - AHEAD_SECONDS);
         if (!isOn) {
             answered(
                     vm,
@@ -48,7 +52,7 @@ final class Extensions {
             answered(vm, "more time would exceed --sum");
         } else {
             vm.isExtending = true;
-            vm.extensionMicros = seconds * microsPerSecond;
+            vm.extensionMicros = seconds * microsPerSecond + feesMicros;
             board.act(new JobAction.Extend(vm.id, seconds));
         }
     }

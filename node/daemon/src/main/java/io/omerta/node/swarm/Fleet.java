@@ -16,7 +16,7 @@ public interface Fleet {
      * A provider whose machines suit.
      *
      * @param free machines that it would rent out now
-     * @param micros most that one of them costs
+     * @param micros most that one of them costs, with fees
      * @param leastMicros what the shortest rental may cost
      * @param isAccelerated whether its VMs are not emulated
      */
@@ -53,10 +53,15 @@ public interface Fleet {
     /**
      * The sum of a job's receipts.
      *
+     * @param feesMicros what its locks have burnt besides
      * @param isFinal whether all its sessions are closed
      * @param byProvider by short id
      */
-    record Cost(long micros, boolean isFinal, Map<String, Long> byProvider) {}
+    record Cost(long micros, long feesMicros, boolean isFinal, Map<String, Long> byProvider) {
+        public long microsWithFees() {
+            return micros + feesMicros;
+        }
+    }
 
     /** The consumer's account cannot pay for a VM now. */
     final class NoMoneyException extends IOException {
@@ -173,7 +178,7 @@ public interface Fleet {
 
     /** What the job has cost so far. */
     default Cost cost() {
-        return new Cost(spentMicros(), true, Map.of());
+        return new Cost(spentMicros(), 0, true, Map.of());
     }
 
     /** The time since 1970 on the clock by which rentals end. */

@@ -62,12 +62,11 @@ public final class Pool implements AutoCloseable {
         Job.View view = job.view(endsSeen, linesSeen);
         endsSeen += view.ends().size();
         linesSeen = view.linesEver();
-        String ended =
-                switch (view.state()) {
-                    case RUNNING -> "";
-                    case DONE -> "the pool has started its limit of " + STARTS_MAX + " workers";
-                    case ENDED -> "the spending limit pays for no further VM, or \"omerta swarm end\" was run";
-                };
+        String ended = switch (view.state()) {
+            case RUNNING -> "";
+            case DONE -> "the pool has started its limit of " + STARTS_MAX + " workers";
+            case ENDED -> "the spending limit pays for no further VM, or \"omerta swarm end\" was run";
+        };
         for (TaskEnd end : view.ends()) {
             if (end.givenUp() || end.seconds() >= STABLE_SECONDS) {
                 exits.remove(end.machine());
@@ -79,7 +78,7 @@ public final class Pool implements AutoCloseable {
         }
         return new Status(
                 ended.isEmpty() ? job.placement() : Map.of(),
-                job.cost().micros(),
+                job.cost().microsWithFees(),
                 view.waitingFor(),
                 view.lines(),
                 ended);

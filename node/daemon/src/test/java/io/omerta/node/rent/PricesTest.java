@@ -276,7 +276,7 @@ class PricesTest {
                 List.of("locking 1 credits"),
                 lines.stream().filter(line -> line.startsWith("locking")).toList());
         assertEquals(
-                List.of(new Fleet.Place(old, 1, Credits.MICROS, Credits.MICROS, false)),
+                List.of(new Fleet.Place(old, 1, 1_001_000, 1_001_000, false)),
                 new JobFleet(tenant, folder.resolve("socket"), ANY.lasting(120)).places());
     }
 
@@ -296,9 +296,7 @@ class PricesTest {
         offers(2, 900 * Credits.MICROS, 1);
         JobFleet fleet = new JobFleet(tenant, folder.resolve("socket"), ANY);
 
-        assertEquals(
-                List.of(new Fleet.Place(usual, 1, Credits.MICROS, Credits.price(Credits.MICROS, 60), false)),
-                fleet.places());
+        assertEquals(List.of(new Fleet.Place(usual, 1, 1_001_000, 17_667, false)), fleet.places());
 
         offers(1, 900 * Credits.MICROS, 1);
         assertThrows(RentException.class, () -> fleet.rent(usual, line -> {}));

@@ -68,10 +68,12 @@ final class JobViews {
         ObjectNode answer =
                 JsonNodeFactory.instance.objectNode().put("done", ends.size()).put("failed", failed.size());
         ArrayNode failures = answer.putArray("failures");
-        failed.stream().limit(FAILURES_SHOWN).forEach(end -> failures.addObject()
-                .put("task", end.task())
-                .put("exit_code", end.exitCode())
-                .put("problem", end.problem()));
+        failed.stream()
+                .limit(FAILURES_SHOWN)
+                .forEach(end -> failures.addObject()
+                        .put("task", end.task())
+                        .put("exit_code", end.exitCode())
+                        .put("problem", end.problem()));
         return answer;
     }
 
@@ -98,6 +100,7 @@ final class JobViews {
                 .put("goes_on_alone", view.isAlone())
                 .put("credits_at_most", Amount.text(view.spentMicros()))
                 .put("credits", Amount.text(cost.micros()))
+                .put("credits_fees", Amount.text(cost.feesMicros()))
                 .put("settled", cost.isFinal())
                 .put("has_outputs", !order.plan().outputs().isEmpty())
                 .put("results", job.results().toAbsolutePath().toString())

@@ -223,7 +223,7 @@ final class SwarmCommands {
         if (request.changes().containsKey("machine") || request.changes().containsKey("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
-        requireAffordable(order, job.cost().micros());
+        requireAffordable(order, job.cost().microsWithFees());
         return begun(jobs.retry(job, order, inputs(changed, order), request.storedInputs()), changed, client);
     }
 

@@ -107,7 +107,7 @@ final class FreeRental implements Rental {
 
     @Override
     public Cost cost() {
-        return new Cost(0, 0);
+        return new Cost(0, 0, 0);
     }
 
     @Override

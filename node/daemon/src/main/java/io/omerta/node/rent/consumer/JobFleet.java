@@ -16,6 +16,7 @@ import io.omerta.node.swarm.Repriced;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.rental.LockFees;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.PeerId;
 import java.io.ByteArrayInputStream;
@@ -115,11 +116,35 @@ public final class JobFleet implements Fleet {
                 .map(offer -> new Place(
                         offer.provider(),
                         offer.free(),
-                        offer.lockMicros(wish, wish.seconds()),
-                        offer.lockMicros(wish, 0),
+                        offer.lockMicros(wish, wish.seconds()) + extraMicros(offer, wish.seconds()),
+                        leastMicros(offer),
                         offer.isAccelerated()))
                 .sorted(Comparator.comparingLong(Place::micros))
                 .toList();
+    }
+
+    private long leastMicros(Offer offer) {
+        return offer.lockMicros(wish, 0) + extraMicros(offer, 0);
+    }
+
+    /** What a rental may cost beyond the price of its time: the fees, and after a renewal what is paid ahead. */
+    private long extraMicros(Offer offer, long seconds) {
+        long rate = offer.microsFor(wish);
+        long beyondSeconds = seconds - offer.firstSeconds(wish);
+        long ofRenewals =
+                beyondSeconds <= 0 ? 0 : LockFees.ofRenewals(beyondSeconds) + Credits.price(rate, Offer.SECONDS_MIN);
+        return rate == 0 ? 0 : LockFees.MICROS + ofRenewals;
+    }
+
+    /** As much of the wish's time as an amount pays for that is no less than the {@link #leastMicros}. */
+    long secondsFor(Offer offer, long microsMax) {
+        long rate = offer.microsFor(wish);
+        long forAll = microsMax - extraMicros(offer, wish.seconds());
+        if (Credits.price(rate, wish.seconds()) <= forAll) {
+            return wish.seconds();
+        }
+        long withOneLock = Math.min(offer.firstSeconds(wish), Credits.seconds(rate, microsMax - LockFees.MICROS));
+        return Math.max(withOneLock, Credits.seconds(rate, forAll));
     }
 
     private boolean isAllowed(PeerId provider) {
@@ -137,11 +162,10 @@ public final class JobFleet implements Fleet {
     public Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
         Offer offer = reckoned.get(provider);
         long rate = offer == null ? 0 : offer.microsFor(wish);
-        if (offer != null && offer.lockMicros(wish, 0) > microsMax) {
+        if (offer != null && leastMicros(offer) > microsMax) {
             throw new IOException("its price has risen");
         }
-        long seconds =
-                Credits.price(rate, wish.seconds()) <= microsMax ? wish.seconds() : Credits.seconds(rate, microsMax);
+        long seconds = offer == null ? wish.seconds() : secondsFor(offer, microsMax);
         try {
             return new JobMachine(
                     tenant.request(wish.from(provider).atMost(rate).lasting(seconds), say::accept));
@@ -198,9 +222,11 @@ public final class JobFleet implements Fleet {
     public Cost cost() {
         Map<String, Long> micros = new TreeMap<>();
         boolean isFinal = true;
+        long feesMicros = 0;
         for (Rented rented : tenant.rentals().ever(wish.network())) {
             Payment.Standing standing = tenant.rentals().standing(rented);
             String provider = ShortPeerId.of(rented.provider()).hex();
+            feesMicros += tenant.rentals().rental(rented).cost().feesMicros();
             if (standing.stage() == Payment.Stage.OVER) {
                 micros.merge(provider, standing.paidMicros(), Long::sum);
             } else if (tenant.rentals().rental(rented) instanceof PaidRental open) {
@@ -208,7 +234,7 @@ public final class JobFleet implements Fleet {
                 isFinal = false;
             }
         }
-        return new Cost(micros.values().stream().mapToLong(Long::longValue).sum(), isFinal, micros);
+        return new Cost(micros.values().stream().mapToLong(Long::longValue).sum(), feesMicros, isFinal, micros);
     }
 
     private final class JobMachine implements Machine, Downloading, Repriced {

@@ -18,6 +18,7 @@ import io.omerta.node.swarm.Fleet;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.rental.LockFees;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.rental.Renewal;
 import io.omerta.protocol.session.SessionId;
@@ -178,11 +179,20 @@ final class PaidRental implements Rental {
     @Override
     public synchronized Cost cost() {
         Standing standing = standing();
+        long fees = LockFees.MICROS * (state.otherLocks + (state.next == null ? 1 : 2));
         if (standing.stage() == Stage.OVER) {
-            return new Cost(standing.paidMicros(), standing.paidMicros());
+            return new Cost(standing.paidMicros(), fees, standing.paidMicros() + fees);
         }
         long signed = signedMicros();
-        return new Cost(signed, Math.max(signed, billMicrosMax()));
+        long coming = standing.stage() == Stage.SETTLING ? 0 : comingFeesMicros();
+        return new Cost(signed, fees, Math.max(signed, billMicrosMax()) + fees + coming);
+    }
+
+    private long comingFeesMicros() {
+        Term next = state.next;
+        Term term = next == null ? state.current : next;
+        long beyondSeconds = term.seconds() - (term.untilMillis() - rented.sinceMillis()) / 1_000;
+        return term.isLast() ? 0 : LockFees.ofRenewals(Math.max(1, beyondSeconds));
     }
 
     /** The sum of the receipts of all its sessions, closed or not. */
@@ -445,17 +455,13 @@ final class PaidRental implements Rental {
                 givenUp = payment.notFirmSoon(next.session());
             }
         }
-        Renewal.Next known =
-                switch (stage) {
-                    case LOCKING -> isResumed && !payment.knows(next.session())
-                            ? Renewal.Next.OVER
-                            : Renewal.Next.LOCKING;
-                    case LOCKED -> isWanted && givenUp.isEmpty()
-                            ? provider.state(next.session(), !runs, nowMillis)
-                            : Renewal.Next.REFUSED;
-                    case RUNNING -> Renewal.Next.RUNNING;
-                    case SETTLING, OVER -> Renewal.Next.OVER;
-                };
+        Renewal.Next known = switch (stage) {
+            case LOCKING -> isResumed && !payment.knows(next.session()) ? Renewal.Next.OVER : Renewal.Next.LOCKING;
+            case LOCKED ->
+                isWanted && givenUp.isEmpty() ? provider.state(next.session(), !runs, nowMillis) : Renewal.Next.REFUSED;
+            case RUNNING -> Renewal.Next.RUNNING;
+            case SETTLING, OVER -> Renewal.Next.OVER;
+        };
         // The rental's file must not get ahead of the journal: after a crash, nothing would finish this renewal.
         if ((known == Renewal.Next.RUNNING || known == Renewal.Next.OVER) && !payment.sync()) {
             return;
@@ -520,6 +526,7 @@ final class PaidRental implements Rental {
 
     private void retire(Hash session) {
         state.closing.put(session, signedMicros(session));
+        state.otherLocks += payment.metering(session).isPresent() ? 1 : 0;
     }
 
     /** Adds up the sessions that are closed, and stores what has changed. */

@@ -62,12 +62,13 @@ public sealed interface Rental permits PaidRental, FreeRental {
     long costMicrosMax();
 
     /**
-     * What a rental costs, without the fees of its locks.
+     * What a rental costs.
      *
-     * @param micros so far
-     * @param microsMax what counts against a limit: the most that it can cost, which is its cost once it has ended
+     * @param micros paid to its provider so far
+     * @param feesMicros burnt by its locks so far
+     * @param microsMax what counts against a limit: the most that it can cost with its fees, which is their sum once it has ended
      */
-    record Cost(long micros, long microsMax) {}
+    record Cost(long micros, long feesMicros, long microsMax) {}
 
     Cost cost();
 

@@ -67,6 +67,9 @@ public final class RentalState {
     /** What the other sessions have cost that are closed. */
     long paidMicros;
 
+    /** How many other sessions have had a lock. */
+    long otherLocks;
+
     /** The other sessions that are not closed yet, with what was signed for each. */
     final Map<Hash, Long> closing = new LinkedHashMap<>();
 
@@ -113,6 +116,7 @@ public final class RentalState {
         next = json.has("next") ? Term.of(json.required("next")) : null;
         startedMillis = json.path("started_millis").asLong();
         paidMicros = json.path("paid_micros").asLong();
+        otherLocks = json.path("other_locks").asLong();
         json.path("closing")
                 .properties()
                 .forEach(
@@ -139,6 +143,9 @@ public final class RentalState {
                 .put("left_to_meters", isLeftToMeters)
                 .put("problem", problem);
         json.set("current", current.toJson());
+        if (otherLocks > 0) {
+            json.put("other_locks", otherLocks);
+        }
         if (coming != null) {
             json.set("next", coming.toJson());
         }

@@ -146,8 +146,9 @@ public final class Rentals {
     }
 
     private String over(Rented rented) {
-        String problem = notices.cause(rented).map(Notice.Reason::meaning).orElseGet(() -> standing(rented)
-                .problem());
+        String problem = notices.cause(rented)
+                .map(Notice.Reason::meaning)
+                .orElseGet(() -> standing(rented).problem());
         return "the VM " + rented.id() + " is over: "
                 + (problem.isEmpty() ? "its time has run out, or it was released" : problem);
     }
@@ -155,7 +156,9 @@ public final class Rentals {
     /** Adds to a VM's entry in the list what it costs, and what a {@link io.omerta.node.rent.shell.VmCall} goes by. */
     public void describe(Rented rented, ObjectNode machine) {
         Rental.Cost cost = rental(rented).cost();
-        machine.put("credits_paid", Amount.text(cost.micros())).put("credits_at_most", Amount.text(cost.microsMax()));
+        machine.put("credits_paid", Amount.text(cost.micros()))
+                .put("credits_fees", Amount.text(cost.feesMicros()))
+                .put("credits_at_most", Amount.text(cost.microsMax()));
         loss(rented)
                 .ifPresentOrElse(
                         why -> machine.put("lost", why),

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.LoneTenant;
 import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.ProviderFaults;
+import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Preference;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
@@ -16,6 +19,7 @@ import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,12 +152,58 @@ class JobFleetTest {
                     tenant, folder.resolve("socket"), new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
             tenant.rentals().remember("abc"::equals);
             tenant.rentals().look();
-            assertEquals(7, fleet.spentMicros());
+            assertEquals(1_007, fleet.spentMicros(), "with the fee of its lock");
             assertEquals(List.of(), tenant.rentals().list(), "it is listed for a day");
             tenant.rentals().remember(network -> false);
             tenant.rentals().look();
             assertFalse(Files.exists(Rented.file(folder, SESSION)));
             assertFalse(Files.exists(folder.resolve(SESSION.toHex() + ".bill")));
+        }
+    }
+
+    @Test
+    void everyVmThatFailsAfterItsLockCountsWithTheFee(@TempDir Path folder) throws IOException {
+        for (String session : List.of("01", "02", "03")) {
+            long now = System.currentTimeMillis();
+            new Rented(Hash.ofHex(session.repeat(32)), PEER, "small", SIZE, 1, 3_600, List.of(), "abc", 0, now, "")
+                    .write(folder);
+        }
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, new Payment.Standing(Payment.Stage.OVER, "", 0))) {
+            JobFleet fleet =
+                    new JobFleet(tenant, folder, new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
+
+            assertEquals(3_000, fleet.spentMicros());
+            assertEquals(
+                    List.of(0L, 3_000L),
+                    List.of(fleet.cost().micros(), fleet.cost().feesMicros()));
+        }
+    }
+
+    @Test
+    void aRentalFitsALimitWithTheFeesOfItsLocks(@TempDir Path folder) throws IOException {
+        Note note = Note.about("offer")
+                .with("micros_per_hour", 3_600_000) // a second costs as much as a fee
+                .with("free", 1)
+                .with("cpus", 1)
+                .with("memory", 1L << 30)
+                .with("hours", 1)
+                .with("renews", Value.Bool.TRUE)
+                .with("lock_seconds", 60);
+        Offer offer = Offer.of(PEER, note, 0, true);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, PAID)) {
+            JobFleet hour = new JobFleet(tenant, folder, Wish.of("small").lasting(3_600));
+            JobFleet renewed = new JobFleet(tenant, folder, Wish.of("small").lasting(7_200));
+
+            assertEquals(List.of(new Fleet.Place(PEER, 1, 3_601_000, 61_000, false)), hour.places(List.of(offer)));
+            assertEquals(3_600, hour.secondsFor(offer, 3_601_000));
+            assertEquals(3_599, hour.secondsFor(offer, 3_600_000));
+            assertEquals(60, hour.secondsFor(offer, 61_000));
+            assertEquals(7_263_000, renewed.places(List.of(offer)).get(0).micros(), "three locks, and a minute ahead");
+            assertEquals(7_200, renewed.secondsFor(offer, 7_263_000));
+            assertEquals(7_137, renewed.secondsFor(offer, 7_200_000));
+            assertEquals(3_600, renewed.secondsFor(offer, 3_610_000));
         }
     }
 
