@@ -54,7 +54,8 @@ final class NewNodeOptions {
                 CommandSpec command,
                 CommandLine.Model.ArgSpec option,
                 Map<String, Object> info) {
-            if (!arguments.isEmpty() && arguments.peek().contains("://")) {
+            if (!arguments.isEmpty()
+                    && (arguments.peek().contains("://") || arguments.peek().equals(InviteArgument.INPUT))) {
                 arguments.push("free");
             }
             return false;
@@ -73,9 +74,10 @@ final class NewNodeOptions {
             try {
                 QemuCheck check = QemuCheck.find();
                 ProviderReadiness.warnings(check).forEach(why -> terminal.err().println("warning: " + why));
-                check.weakness().ifPresent(why -> terminal.err()
-                        .println("warning: the node will not start yet: " + why
-                                + "; or set machines.allow_unconfined: true"));
+                check.weakness()
+                        .ifPresent(why -> terminal.err()
+                                .println("warning: the node will not start yet: " + why
+                                        + "; or set machines.allow_unconfined: true"));
             } catch (IOException e) {
                 throw new InvalidInputException("--share: " + e.getMessage() + ". No node was created", e);
             }

@@ -112,6 +112,9 @@ final class NodeAskCommand implements Callable<Integer> {
             awaitEnd(node.folder());
         }
         print(answer, json, terminal);
+        if (question == NodeQuestion.INVITE && !json) {
+            terminal.out().println("next: send it privately; the newcomer runs \"omerta node join -\" and pastes it");
+        }
         boolean isStillCalling =
                 question == NodeQuestion.CONNECT && !answer.path("connected").asBoolean();
         return (isStillCalling ? CliExit.TRY_AGAIN : CliExit.HELD).code();
@@ -134,12 +137,14 @@ final class NodeAskCommand implements Callable<Integer> {
             case CHAIN -> new NodeRequests.Blocks(given == null ? NodeRequests.Blocks.USUAL : blocks(given));
             case WALLET -> new LedgerRequests.Wallet();
             case TRUST -> new NodeRequests.Trust(argument);
-            case INVITE -> new NodeRequests.NewInvite(
-                    argument, has.test("--open-port"), NodeRequests.NewInvite.USUAL_HOURS);
+            case INVITE ->
+                new NodeRequests.NewInvite(argument, has.test("--open-port"), NodeRequests.NewInvite.USUAL_HOURS);
             case CONNECT -> new NodeRequests.Connect(argument);
             case NAME -> new NodeRequests.Name(argument);
             case HANDOVER -> new NodeRequests.Handover(argument);
-            case REKEY -> new NodeRequests.Rekey(argument, has.test("--abandon-lost-heads"));
+            case REKEY ->
+                new NodeRequests.Rekey(
+                        InviteArgument.text(List.of(argument), terminal), has.test("--abandon-lost-heads"));
             case RELOAD -> new NodeRequests.Reload();
             case STOP -> new NodeRequests.Stop();
         };

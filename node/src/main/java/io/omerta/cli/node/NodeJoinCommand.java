@@ -26,7 +26,8 @@ final class NodeJoinCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "INVITE",
-            description = "The invite, omerta://join/..., whole or in pieces.")
+            description =
+                    "- to read the invite from standard input. Or the invite itself, omerta://join/..., which other users of this computer can then see.")
     private List<String> pieces = List.of();
 
     @Mixin
@@ -41,7 +42,7 @@ final class NodeJoinCommand implements Callable<Integer> {
 
     /** A shell splits a wrapped invite that is not in quotes. A word after its end is a mistake, as of a forgotten option. */
     private Invite invite() {
-        Invite whole = InviteLink.parse(String.join(" ", pieces), Instant.now());
+        Invite whole = InviteLink.parse(InviteArgument.text(pieces, terminal), Instant.now());
         String last = pieces.get(pieces.size() - 1);
         try {
             var unused = InviteLink.parse(String.join(" ", pieces.subList(0, pieces.size() - 1)), Instant.now());

@@ -31,7 +31,7 @@ enum NodeQuestion {
     REKEY(
             "Rotate the network's key by hand, to replace a lost steward. The node that creates it becomes the steward. Members that do not get the new key are excluded.",
             "key",
-            "nothing for a new key, an invite that has it, or \"done\" to forget the former one"),
+            "nothing for a new key, an invite that has it (- reads it from standard input), or \"done\" to forget the former one"),
     RELOAD("Reload the configuration of a running node.", "", ""),
     STOP("Stop a running node. First lists the VMs that this ends.", "", "");
 

@@ -57,7 +57,8 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--invite",
             paramLabel = "INVITE",
-            description = "An invite from a member. It supplies addresses and the network's terms.")
+            description =
+                    "An invite from a member, or - to read it from standard input. It supplies addresses and the network's terms.")
     private @Nullable String invite;
 
     @Option(
@@ -84,7 +85,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
                 from.toAbsolutePath(),
                 node.folder(),
                 members,
-                invite == null ? null : InviteLink.parse(invite, Instant.now()),
+                invite == null ? null : InviteLink.parse(InviteArgument.text(List.of(invite), terminal), Instant.now()),
                 node.passphrase(),
                 NodeIdentityOptions.firstLine(sealFile));
         terminal.out().println("restored: " + node.folder().root());

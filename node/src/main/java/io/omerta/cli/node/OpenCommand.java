@@ -9,7 +9,6 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Parameters;
                 "Open your node's page in a browser, to lend this computer. Starts the node, or offers to create or join a network.",
         sortOptions = false)
 public final class OpenCommand implements Callable<Integer> {
-    private static final int INVITE_BYTES_MAX = 1 << 17;
 
     private final Terminal terminal;
 
@@ -77,18 +75,16 @@ public final class OpenCommand implements Callable<Integer> {
             show(
                     outcome.stage() == PageStart.Stage.RUNNING
                             ? outcome
-                            : SetupProcess.start(folder, outcome, leavesInvite ? "" : inviteText(), passphrase),
+                            : SetupProcess.start(
+                                    folder,
+                                    outcome,
+                                    leavesInvite ? "" : InviteArgument.text(invite, terminal),
+                                    passphrase),
                     leavesInvite ? "&invite=unused" : "");
         } catch (IOException e) {
             throw new InvalidInputException("cannot serve the setup page: " + FileTrouble.describe(e), e);
         }
         return outcome.stage() == PageStart.Stage.FAILED ? CliExit.INVALID_INPUT : CliExit.HELD;
-    }
-
-    private String inviteText() throws IOException {
-        return invite.equals(List.of("-"))
-                ? new String(System.in.readNBytes(INVITE_BYTES_MAX), StandardCharsets.UTF_8).strip()
-                : String.join("\n", invite);
     }
 
     /** With a desktop, standard output may be the session's log, so the secret is not printed. */

@@ -13,7 +13,9 @@ import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.store.FileJournal;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node as its operator meets it: made, started, asked and stopped by commands. */
 class NodeCommandTest {
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             listen: {address: 127.0.0.1, port: 0}
             recording: {enabled: true}
             admin: {http: off}
@@ -166,7 +167,17 @@ class NodeCommandTest {
         assertEquals(0, node("invite", founder, "127.0.0.1:" + port), transcript.err());
         String invite = transcript.out().lines().findFirst().orElseThrow().replace("invite: ", "");
         Path newcomer = temporary.resolve("newcomer");
-        assertEquals(0, node("join", newcomer, invite), transcript.err());
+        assertTrue(transcript.out().contains("the newcomer runs \"omerta node join -\""), transcript.out());
+        InputStream input = System.in;
+        try {
+            System.setIn(InputStream.nullInputStream());
+            assertEquals(3, node("join", newcomer, "-"));
+            assertTrue(transcript.err().contains("standard input has no invite"), transcript.err());
+            System.setIn(new ByteArrayInputStream((invite + "\n").getBytes(StandardCharsets.UTF_8)));
+            assertEquals(0, node("join", newcomer, "-"), transcript.err());
+        } finally {
+            System.setIn(input);
+        }
         String payee = transcript.out().lines().findFirst().orElseThrow().replace("peer: ", "");
         Files.writeString(new NodeFolder(newcomer).config(), CONFIG);
         Thread second = started(newcomer, exits);
@@ -224,10 +235,7 @@ class NodeCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             node init --money 100          | --money" was removed | --grant
             node create --money=100        | --money" was removed | omerta node admit
             node init --founder ab=5       | --founder" was removed | omerta node admit

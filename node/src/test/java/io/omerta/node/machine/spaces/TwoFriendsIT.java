@@ -14,6 +14,7 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.node.shell.ShellWord;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +118,10 @@ class TwoFriendsIT {
                         "300",
                         "sh",
                         "-c",
-                        line.replace(" ID", " " + id).replace("INVITE", invite) + " 2>&1 </dev/null"));
+                        line.replace(" ID", " " + id) + " 2>&1"));
+        try (Writer pasted = shell.outputWriter()) {
+            pasted.write(line.contains(" join - ") ? invite : "");
+        }
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         find("started: process (\\d+)", output)
                 .map(Long::valueOf)
