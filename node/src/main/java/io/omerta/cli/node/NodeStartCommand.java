@@ -11,8 +11,10 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.login.LoginStart;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.page.OwnerPage;
 import io.omerta.node.rent.RentException;
@@ -66,6 +68,11 @@ final class NodeStartCommand implements Callable<Integer> {
         OpenJars.hold(ClassLoader.getSystemClassLoader());
         LibraryLogging.into(log::warn);
         char[] passphrase = node.passphrase();
+        try {
+            LoginStart.of(folder.root()).followInstallation();
+        } catch (IOException e) {
+            log.warn("the start at login names another installation", "why", FileTrouble.describe(e));
+        }
         try (OwnerPage page = new OwnerPage(folder, new BackupProcess(folder, passphrase))) {
             while (run(new RunningNode.Start(folder, config, passphrase, HostClock.system(), log), page)) {
                 config = NodeConfig.read(folder.config());

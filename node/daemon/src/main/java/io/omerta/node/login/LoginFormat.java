@@ -28,8 +28,7 @@ enum LoginFormat {
                     Terminal=false
                     TryExec=%s
                     Exec=/bin/sh -c %s
-                    """
-                    .formatted(escaped(launcher.toString()), quoted(script(id, launcher, arguments)));
+                    """.formatted(escaped(launcher.toString()), quoted(script(id, launcher, arguments)));
         }
 
         @Override
@@ -57,8 +56,7 @@ enum LoginFormat {
                     <key>RunAtLoad</key><true/>
                     <key>AbandonProcessGroup</key><true/>
                     </dict></plist>
-                    """
-                    .formatted(
+                    """.formatted(
                             id,
                             element(launcher.toString()),
                             Stream.concat(arguments.stream(), Stream.of(DETACH))
@@ -92,6 +90,12 @@ enum LoginFormat {
     abstract String text(String id, Path launcher, List<String> arguments);
 
     abstract boolean isDisabled(String text);
+
+    /** Whether a file runs a launcher. */
+    boolean runs(String text, Path launcher) {
+        return text.contains(
+                this == XDG ? "\nTryExec=" + escaped(launcher.toString()) + "\n" : element(launcher.toString()));
+    }
 
     /** Without a user's systemd, the node detaches itself. systemd expands variables in a command, and reads $$ as $. */
     private static String script(String id, Path launcher, List<String> arguments) {

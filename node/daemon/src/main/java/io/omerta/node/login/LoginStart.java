@@ -88,6 +88,13 @@ public final class LoginStart {
         }
     }
 
+    /** Points an entry that is on to this installation. After an upgrade into another folder it would start the old release, or nothing. */
+    public void followInstallation() throws IOException {
+        if (launcher != null && isOn() && obstacle().isEmpty() && !format.runs(Files.readString(file), launcher)) {
+            var unused = set(true);
+        }
+    }
+
     /**
      * Takes effect at the next login, and returns the new {@link #state}.
      *

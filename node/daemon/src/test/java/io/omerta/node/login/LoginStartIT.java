@@ -102,6 +102,27 @@ class LoginStartIT {
     }
 
     @Test
+    void anEntryThatIsOnFollowsTheProgramIntoAnotherFolder() throws IOException {
+        Path moved =
+                Files.copy(launcher, Files.createDirectory(home.resolve("new")).resolve("omerta"));
+        for (String system : List.of("Linux", "Mac OS X")) {
+            LoginStart before = start(system, system, null);
+            LoginStart after = new LoginStart(home.resolve(system), moved, system, Map.of("HOME", home.toString()));
+            after.followInstallation();
+            assertEquals(false, after.state().path("on").asBoolean());
+            before.set(true);
+            Path entry = entry(system.equals("Linux") ? ".config/autostart" : "Library/LaunchAgents");
+            String edited = Files.readString(entry) + "\n";
+            Files.writeString(entry, edited);
+
+            before.followInstallation();
+            assertEquals(edited, Files.readString(entry));
+            after.followInstallation();
+            assertTrue(Files.readString(entry).contains(moved.toString()));
+        }
+    }
+
+    @Test
     void eachNodeHasASwitchThatFollowsTheDesktopsOwnSettings() throws IOException {
         LoginStart first = start("first", "Linux", null);
         LoginStart second = start("second", "Linux", null);
