@@ -230,7 +230,19 @@ await tell([ann, bob], async () => {
     assert.equal(await annPage.locator('main img, main i').count(), 0);
     await press(annPage, 'Stop');
     await look(annPage, 'job-stop');
+    /** @type {(route: Route) => void} */
+    let hold = () => {};
+    /** @type {Promise<Route>} */
+    const held = new Promise(done => hold = done);
+    await annPage.route('**/api/job_stop', route => hold(route));
     await press(annPage, 'Stop the job');
+    await annPage.keyboard.press('Escape');
+    await press(annPage, 'Stop');
+    await (await held).continue();
+    await sees(annPage, /^Stop of job \w+: The job is stopped\.$/);
+    assert.equal(await annPage.locator('dialog[open]').count(), 1, 'the answer belongs to the first dialog');
+    await annPage.keyboard.press('Escape');
+    await press(annPage, 'Dismiss');
     await sees(annPage, /^Stopped$/);
     fs.writeFileSync(job.results + '/../ended', 'the rest of the spending limit pays for no VM');
     await sees(annPage, 'The rest of the spending limit pays for no VM');

@@ -1,7 +1,7 @@
 // The batch jobs that this node has started on other computers.
 import {call, download} from './api.js';
-import {byId, element, say, show} from './dom.js';
-import {actions, ask, button, close, formOf, onSubmit} from './forms.js';
+import {byId, element, show} from './dom.js';
+import {actions, ask, button, formOf, onOrder} from './forms.js';
 import {finding, withCommands} from './remedies.js';
 import {command, count, credits, printed, sentence, time} from './words.js';
 
@@ -82,11 +82,7 @@ actions.job_stop = id => {
   show('job-stop-title', `Stop job ${id}?`);
   ask(stop);
 };
-onSubmit(stop, async () => {
-  await call('job_stop', {id: stopping});
-  close(stop);
-  say('The job is stopped.');
-});
+onOrder(stop, () => ({what: 'Stop of job ' + stopping, outcome: call('job_stop', {id: stopping}).then(() => 'The job is stopped.')}));
 task.addEventListener('input', () => dispatchEvent(new Event('acted')));
 addEventListener('hashchange', () => task.value = '');
 

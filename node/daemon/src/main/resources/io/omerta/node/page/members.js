@@ -58,8 +58,11 @@ let creating;
 /** @param {boolean} opensPort */
 async function createInvite(opensPort) {
   show('copied');
-  creating = call('invite', {address: field(invite, 'address').value.trim(), open_port: opensPort});
-  const made = await creating;
+  const mine = creating = call('invite', {address: field(invite, 'address').value.trim(), open_port: opensPort});
+  const made = await mine;
+  if (mine !== creating) {
+    return;
+  }
   link.value = made.invite;
   show('expires', 'valid until ' + time(made.expires));
   show('reach', made.warning ? [
@@ -91,15 +94,15 @@ onSubmit(invite, () => createInvite(false).catch(failure => {
   throw atAddress(failure);
 }));
 
-/** The member of the open dialog. */
-let chosen = {short_id: '', name: ''};
+/** The member that each dialog shows. A slow answer can open both. @type {Record<string, {short_id: string, name: string}>} */
+const chosen = {};
 
 /** @param {string} action admit or expel @param {string} verb @param {string} id @returns {Promise<Overview>} */
 async function choose(action, verb, id) {
   /** @type {Overview} */
   const now = await call('overview');
-  chosen = {short_id: id, name: now.members.find(member => member.short_id === id)?.name || id};
-  show(action + '-title', `${verb} ${chosen.name}?`);
+  chosen[action] = {short_id: id, name: now.members.find(member => member.short_id === id)?.name || id};
+  show(action + '-title', `${verb} ${chosen[action].name}?`);
   show(action + '-id', shortId(id, true));
   return now;
 }
@@ -107,7 +110,7 @@ async function choose(action, verb, id) {
 const admit = formOf('admit');
 actions.admit = id => choose('admit', 'Admit', id).then(() => ask(admit));
 onOrder(admit, () => {
-  const {short_id: peer, name} = chosen;
+  const {short_id: peer, name} = chosen.admit;
   return {what: 'Admission of ' + name, outcome: call('admit', {peer, no_grant: field(admit, 'no_grant').checked}).then(() => `${name} is admitted.`)};
 });
 
@@ -145,13 +148,13 @@ actions.expel = async id => {
 onOrder(expel, () => {
   const digits = field(expel, 'digits').value.replace(/\s/g, '').toLowerCase();
   const drops = field(expel, 'drop_unlisted').checked;
-  if (digits.length < 4 || !chosen.short_id.startsWith(digits)) {
+  if (digits.length < 4 || !chosen.expel.short_id.startsWith(digits)) {
     throw new Problems({digits: 'These are not the first four characters of the id above. Nobody was expelled.'});
   }
   if (!drops && !byId('expel-others').hidden) {
     throw new Problems({drop_unlisted: 'An expulsion locks them out too. Agree to that, or admit them first.'});
   }
-  const {short_id: peer, name} = chosen;
+  const {short_id: peer, name} = chosen.expel;
   /** @type {Promise<{next: string}>} */
   const answer = call('expel', {peers: [peer], drop_unlisted: drops});
   return {what: 'Expulsion of ' + name, outcome: answer.then(({next}) => `${name} is expelled. ` + (next.startsWith('nothing') ? '' : sentence(next)))};
