@@ -40,7 +40,7 @@ record Symptoms(int exitCode, List<String> words) {
             case TASK_TIME -> "it was killed at its time limit; raise --task-time";
             case NONE, SETUP, NOTICE ->
                 exitCode == BROKEN_PIPE
-                        ? "a command of a pipeline lost its reader, such as head; write (COMMAND || true) | head"
+                        ? "a command of a pipeline lost its reader, such as head; write (COMMAND || [ $? = 141 ]) | head"
                         : "";
         };
     }
