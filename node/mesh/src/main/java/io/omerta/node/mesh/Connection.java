@@ -444,8 +444,7 @@ final class Connection {
             lookAfterAttempts(now);
             inbox.forgetAbandoned(now);
             boolean hurried = attempts.isUnderWay() || path.isHurried();
-            // At the same moments as all other connections: each makes the mesh look at all of them.
-            lookAfterAt = (now + (hurried ? HURRIED : SECOND)) / HURRIED * HURRIED;
+            lookAfterAt = context.beatAfter(now, hurried ? HURRIED : SECOND);
         }
         flush(now);
     }

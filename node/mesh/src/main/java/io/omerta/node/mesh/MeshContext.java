@@ -276,4 +276,12 @@ final class MeshContext {
     long drops(Drop reason) {
         return drops.getOrDefault(reason, 0L);
     }
+
+    /**
+     * When periodic work is next due. All of it takes the same moments, so that the mesh wakes once for it. They differ between nodes, or
+     * the keep-alives of two could cross each time.
+     */
+    long beatAfter(long time, long period) {
+        return time + period - Math.floorMod(time + identity.peerId().hashCode(), period);
+    }
 }

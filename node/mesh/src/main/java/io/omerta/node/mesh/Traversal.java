@@ -289,7 +289,7 @@ final class Traversal {
         desk.tick(now);
         client.tick(isReachable(now), hasOneFamily(now), now);
         boolean guessing = false;
-        wakeAt = now + (now < hurriedUntil ? HURRIED : SECOND);
+        wakeAt = context.beatAfter(now, now < hurriedUntil ? HURRIED : SECOND);
         for (Connection connection : connections.snapshot()) {
             connection.passage.tick(now);
             guessing |= connection.passage.usesSockets();

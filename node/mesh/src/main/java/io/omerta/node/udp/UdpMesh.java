@@ -53,7 +53,9 @@ public final class UdpMesh implements Link {
     /** What other threads may have handed over and is not yet in the queue of a peer. */
     private static final long HANDED_OVER_BYTES_MAX = 64 << 20;
 
-    private static final long MOVE_CHECK_MILLIS = 1000;
+    /** Java is not told when the computer's addresses change. */
+    private static final long MAINTENANCE_NANOS = 1_000_000_000;
+
     private static final long SLEEP_NANOS_MIN = 200_000;
     private static final long CLOSING_MILLIS = 5000;
 
@@ -68,6 +70,7 @@ public final class UdpMesh implements Link {
     private final Seeds seeds;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmAt = Long.MAX_VALUE;
+    private long maintainedAt;
 
     private UdpMesh(
             EventLoopGroup loop, Identity identity, NetworkKey network, UdpSettings settings, LinkListener listener)
@@ -133,8 +136,6 @@ public final class UdpMesh implements Link {
             mesh.sockets.start(mesh.core, mesh::settle);
             mesh.seeds.start(mesh.core, mesh::now);
         });
-        Future<?> unused = loop.next()
-                .scheduleWithFixedDelay(mesh::maintain, MOVE_CHECK_MILLIS, MOVE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         return mesh;
     }
 
@@ -367,10 +368,13 @@ public final class UdpMesh implements Link {
         }
     }
 
+    /** Joins the last tick of the core before it is due, so that an idle mesh wakes once for both. */
     private void maintain() {
-        if (sockets.isOpen() && sockets.maintain()) {
-            seeds.lookUpSoon(core, this::now);
-            settle();
+        if (sockets.isOpen() && Math.max(now(), core.wakeAt()) >= maintainedAt + MAINTENANCE_NANOS) {
+            maintainedAt = now();
+            if (sockets.maintain()) {
+                seeds.lookUpSoon(core, this::now);
+            }
         }
     }
 
@@ -380,7 +384,7 @@ public final class UdpMesh implements Link {
             return;
         }
         sockets.flush();
-        long wakeAt = core.wakeAt();
+        long wakeAt = Math.min(core.wakeAt(), maintainedAt + MAINTENANCE_NANOS);
         if (wakeAt < alarmAt) {
             if (alarm != null) {
                 alarm.cancel(false);
@@ -398,6 +402,7 @@ public final class UdpMesh implements Link {
             if (sockets.isOpen()) {
                 core.tick(now());
             }
+            maintain();
         } finally {
             settle(); // also when a listener fails
         }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +55,18 @@ class IdleMeshTest {
                 .map(SimulatedNetwork.Captured::content)
                 .filter(bytes -> bytes[Datagram.TYPE_AT] >= Datagram.DATA && bytes.length > 190)
                 .count();
+    }
+
+    @Test
+    void allPeriodicWorkSharesOneWakeUpASecond() {
+        Set<Long> wakeUps = new TreeSet<>();
+        long end = network.now() + 100 * SECOND;
+        while (network.now() < end) {
+            wakeUps.add(hub.core.wakeAt());
+            network.runFor(SECOND / 100);
+        }
+
+        assertTrue(wakeUps.size() <= 125, wakeUps.size() + " in 100 s");
     }
 
     @Test
