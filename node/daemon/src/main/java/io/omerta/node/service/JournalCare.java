@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 /** Decides when a running node compacts its journal, does it on a thread of its own, and turns failures into warnings. */
 final class JournalCare implements AutoCloseable {
+    /** For a compaction that is due and waits: nothing tells of new room on the disk. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
     /** A node that has just started first catches up. */
@@ -45,12 +46,13 @@ final class JournalCare implements AutoCloseable {
     private final LongSupplier freeBytes;
     private final HostClock clock;
     private final EventLog log;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Semaphore news = new Semaphore(0);
     private final AtomicLong compactions = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile Optional<String> failure = Optional.empty();
     private volatile Supplier<Optional<String>> archiveWarning = Optional::empty;
     private volatile long pauseNanos;
+    private volatile boolean isClosed;
     private volatile CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
 
     /** @param self gives the peer with a verifier of its own each time, for use on another thread */
@@ -93,6 +95,7 @@ final class JournalCare implements AutoCloseable {
     AutoCloseable watch(LivePeer peer) {
         archiveWarning = peer::archiveWarning;
         long startBytes = journal.bytes();
+        journal.onDue(news::release);
         ended = CompletableFuture.runAsync(() -> run(peer, startBytes), task -> {
             Thread thread = new Thread(task, "journal compaction");
             thread.setDaemon(true);
@@ -105,7 +108,7 @@ final class JournalCare implements AutoCloseable {
         long settledNanos = after(SETTLING);
         long retryNanos = after(Duration.ZERO);
         boolean lackedRoom = false;
-        while (awaitPoll()) {
+        while (awaitNews()) {
             if (journal.isDue()
                     && (hasCome(settledNanos) || journal.bytes() - startBytes > thresholdBytes)
                     && (hasCome(retryNanos) || (lackedRoom && journal.hasRoom()))) {
@@ -123,9 +126,10 @@ final class JournalCare implements AutoCloseable {
         return clock.elapsedNanos() - nanos >= 0;
     }
 
-    private boolean awaitPoll() {
+    private boolean awaitNews() {
         try {
-            return !closed.await(POLL.toNanos(), TimeUnit.NANOSECONDS);
+            boolean unused = news.tryAcquire(journal.isDue() ? POLL.toNanos() : Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+            return !isClosed;
         } catch (InterruptedException e) {
             return false;
         }
@@ -239,13 +243,14 @@ final class JournalCare implements AutoCloseable {
     }
 
     private boolean isClosed() {
-        return closed.getCount() == 0;
+        return isClosed;
     }
 
     /** Cancels a compaction and waits for its draft to be gone. An interrupt would close the journal's channel. */
     @Override
     public void close() {
-        closed.countDown();
+        isClosed = true;
+        news.release();
         ended.join();
     }
 }

@@ -174,6 +174,7 @@ public final class RunningNode implements AutoCloseable {
             opened(() -> server.withdraw(admin));
             providing.follow(access);
             office.serve(mesh, peer, identity.peerId());
+            opened(new Recurring("VMs", Duration.ZERO, Duration.ofSeconds(1), office::look));
             baseWatch.ifPresent(
                     watch -> opened(new Recurring("base", BaseWatch.PERIOD, BaseWatch.PERIOD, watch::step)));
         } catch (IOException | RuntimeException e) {
@@ -223,8 +224,9 @@ public final class RunningNode implements AutoCloseable {
         var unused = peer.look(known -> {
             PeerLedger own = known.ledger();
             if (twin.beganMillis() < beganMillis
-                    && twin.isBelieved(neighbours.connected(), neighbour -> own.belief()
-                            .believedMicros(neighbour, own.nowSeconds()))) {
+                    && twin.isBelieved(
+                            neighbours.connected(),
+                            neighbour -> own.belief().believedMicros(neighbour, own.nowSeconds()))) {
                 start.folder().origin().doubt();
                 ended.end(new NodeRefusedException("another node runs under this identity: it " + twin.text()
                         + ". This one began later and ends; keep one of the two folders and remove the other"));

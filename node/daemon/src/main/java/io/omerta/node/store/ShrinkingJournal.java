@@ -28,6 +28,7 @@ public final class ShrinkingJournal implements Journal {
     private boolean hasDraft;
     private volatile long compactedBytes;
     private volatile long bytes;
+    private volatile Runnable onDue = () -> {};
 
     /**
      * @param thresholdBytes a shorter journal is not compacted
@@ -53,6 +54,11 @@ public final class ShrinkingJournal implements Journal {
     /** Whether it is above the threshold and has doubled since its last compaction, or has come halfway to being full. */
     public boolean isDue() {
         return bytes > Math.min(Math.max(thresholdBytes, 2 * compactedBytes), (compactedBytes + fullBytes) / 2);
+    }
+
+    /** Sets who is told when a sync makes it {@linkplain #isDue due}. */
+    public void onDue(Runnable listener) {
+        onDue = listener;
     }
 
     /** Its length at the last sync. */
@@ -83,8 +89,12 @@ public final class ShrinkingJournal implements Journal {
 
     @Override
     public synchronized void sync() {
+        boolean wasDue = isDue();
         file.sync();
         bytes = file.bytes();
+        if (!wasDue && isDue()) {
+            onDue.run();
+        }
     }
 
     @Override

@@ -64,6 +64,9 @@ public final class Jobs implements AutoCloseable {
     /** Has a permit if the next tick should not wait for the round that is due anyway. */
     private final Semaphore news = new Semaphore(1);
 
+    /** Both threads wait on it while all jobs are at rest. */
+    private final Object rest = new Object();
+
     // These belong to the thread that ticks.
     private boolean isRecovered;
     private long ticks;
@@ -142,13 +145,24 @@ public final class Jobs implements AutoCloseable {
 
     /** A node without work does not wake for each tick. */
     private void awaitWork() {
-        try {
-            if (jobs.stream().allMatch(job -> job.hasRestedSince(Long.MAX_VALUE))
-                    && news.tryAcquire(RESTING_TICKS * shared.tickMillis(), TimeUnit.MILLISECONDS)) {
-                news.release();
+        long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESTING_TICKS * shared.tickMillis());
+        synchronized (rest) {
+            try {
+                while (untilNanos - System.nanoTime() > 0
+                        && !threads.isShutdown()
+                        && jobs.stream().allMatch(KeptJob::isAtRest)) {
+                    TimeUnit.NANOSECONDS.timedWait(rest, untilNanos - System.nanoTime());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void announce() {
+        news.release();
+        synchronized (rest) {
+            rest.notifyAll();
         }
     }
 
@@ -182,6 +196,7 @@ public final class Jobs implements AutoCloseable {
                 attempt("the job " + job.id() + " cannot be deleted", () -> expire(job, oldMillis));
             }
         }
+        awaitWork();
     }
 
     /** Not while it is being retried, or before its last VMs are released. */
@@ -207,7 +222,7 @@ public final class Jobs implements AutoCloseable {
         KeptJob job = store(order, inputs, false);
         job.warnAboutOut();
         jobs.add(job);
-        news.release();
+        announce();
         return job;
     }
 
@@ -235,7 +250,7 @@ public final class Jobs implements AutoCloseable {
         KeptJob job = store(order, null, true);
         Pool pool = new Pool(job.load());
         jobs.add(job);
-        news.release();
+        announce();
         return pool;
     }
 
@@ -325,7 +340,7 @@ public final class Jobs implements AutoCloseable {
             job.retry(order, inputs);
             job.warnAboutOut();
         }
-        news.release();
+        announce();
         return job;
     }
 
@@ -344,7 +359,7 @@ public final class Jobs implements AutoCloseable {
     @Override
     public void close() throws IOException {
         threads.shutdown(); // without an interrupt, which would count as a failed delivery
-        news.release();
+        announce();
         List<Job> ending = new ArrayList<>();
         for (KeptJob job : jobs) {
             Optional.ofNullable(job.close()).ifPresent(ending::add);

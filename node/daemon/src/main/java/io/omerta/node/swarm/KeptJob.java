@@ -318,6 +318,11 @@ public final class KeptJob {
                 && !delivery.hasFailed();
     }
 
+    /** Whether it is over, and only an order of its owner or its age can change anything. */
+    synchronized boolean isAtRest() {
+        return loaded == null && summary.state() != Job.State.RUNNING && !isDelivering();
+    }
+
     /** Tells the owner now what would keep the results from {@link Submission#out}. */
     void warnAboutOut() {
         delivery.obstacle().ifPresent(why -> tell("warning: " + Delivery.problem(this, why)));

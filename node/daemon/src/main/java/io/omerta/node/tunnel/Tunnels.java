@@ -120,6 +120,8 @@ public final class Tunnels implements AutoCloseable {
     /** @param carrier sends a message to a peer, or loses it; the first octet is the carrier's */
     public Tunnels(BiConsumer<PeerId, byte[]> carrier) {
         this.carrier = carrier;
+        // A loop for which nothing is scheduled wakes every second.
+        Future<?> unused = loop.scheduleWithFixedDelay(() -> {}, 1, 1, TimeUnit.DAYS);
     }
 
     /** Keeps the tunnels to this node itself within the process; from any thread. */

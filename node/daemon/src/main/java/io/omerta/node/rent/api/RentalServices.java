@@ -260,8 +260,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         ConsumerService mine = openConsumer(opened, peer, own);
         opened.onTunnel(tunnels::received);
         opened.onRequest(new Questions(this::answered, answering));
-        var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
-        unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+        var unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
         openDesk(mine);
     }
 
@@ -335,7 +334,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         }
     }
 
-    private void look() {
+    /** Renews and ends what is due, in both directions. To be called every second, from {@link #serve} on. */
+    public void look() {
         try {
             ConsumerService mine = tenant;
             if (mine != null) {
