@@ -51,9 +51,16 @@ public final class Allowance {
      */
     public static boolean paysAhead(
             Belief consumer, long spentMicros, PeerId provider, long rateMicros, long aheadSeconds, long nowSeconds) {
-        long left = consumer.leftToPayMicros(ofPayingMicros(spentMicros, rateMicros), nowSeconds);
         return aheadSeconds <= AHEAD_MAX_SECONDS
-                && Amounts.plus(left, consumer.spareMicros(provider, nowSeconds))
+                && spareToPayMicros(consumer, spentMicros, provider, rateMicros, nowSeconds)
                         >= Price.ofSeconds(Math.max(0, aheadSeconds), rateMicros, MoneyTerms.AMOUNT_MAX);
+    }
+
+    /** What a consumer may still put at risk with a provider: the rest of its trust in it, and of its allowance. */
+    public static long spareToPayMicros(
+            Belief consumer, long spentMicros, PeerId provider, long rateMicros, long nowSeconds) {
+        return Amounts.plus(
+                consumer.leftToPayMicros(ofPayingMicros(spentMicros, rateMicros), nowSeconds),
+                consumer.spareMicros(provider, nowSeconds));
     }
 }

@@ -259,14 +259,13 @@ public final class Belief {
         } else {
             servedAtRisk += sign * risk.strangersMicros();
         }
-        for (PeerId name : risk.names()) {
-            long sum = atRisk.getOrDefault(name, 0L) + sign * risk.knownMicros();
-            if (sum == 0) {
-                atRisk.remove(name);
-            } else {
-                atRisk.put(name, sum);
-            }
-        }
+        risk.names().forEach(name -> reserve(name, sign * risk.knownMicros()));
+    }
+
+    /** Adds to what is at risk with a peer, until the caller takes it back with a negative amount. */
+    public void reserve(PeerId name, long micros) {
+        long sum = atRisk.getOrDefault(name, 0L) + micros;
+        atRisk.compute(name, (unused, old) -> sum == 0 ? null : sum);
     }
 
     private void expire(long nowSeconds) {

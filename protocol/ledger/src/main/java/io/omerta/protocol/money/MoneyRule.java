@@ -13,7 +13,9 @@ public enum MoneyRule {
     /** The risk taken on strangers has a limit. */
     ALLOWANCE,
     /** Unpaid service stays at risk with its consumer; otherwise the trust returns after 30 days. */
-    LASTING_LOSS;
+    LASTING_LOSS,
+    /** A trusted consumer that is away is served on credit; otherwise its VM depends on meters alone. */
+    CREDIT;
 
     /** All of them. */
     public static final Set<MoneyRule> ALL = Collections.unmodifiableSet(EnumSet.allOf(MoneyRule.class));

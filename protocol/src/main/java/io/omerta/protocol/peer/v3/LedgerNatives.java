@@ -101,6 +101,7 @@ final class LedgerNatives {
                         "pays_ahead",
                         (at, in) -> truth(
                                 trust.mayPayAhead(peer(in, 0), number(in, 1), number(in, 2) / 1000, clock.seconds())))
+                .with(MONEY, "advance_limit", (at, in) -> new Value.Int(advanceLimit(hash(in, 0))))
                 .with(MONEY, "risk_ahead", (at, in) -> truth(payAhead(hash(in, 0), number(in, 1))))
                 .with(MONEY, "settle_ahead", (at, in) -> new Value.Int(trust.settleAhead(hash(in, 0), number(in, 1))))
                 .with(
@@ -110,6 +111,8 @@ final class LedgerNatives {
                                 machines.hourlyMicros(at.session(), peer(in, 0)).orElse(setup.rateMicros())))
                 .with(MONEY, "would_begin", (at, in) -> member(sales.wouldBegin(claims.lock(struct(in, 0)))))
                 .with(MONEY, "begins", (at, in) -> member(sales.begins(hash(in, 0))))
+                .with(MONEY, "lend", (at, in) -> new Value.Int(sales.lend(hash(in, 0), number(in, 1))))
+                .with(MONEY, "end_credit", (at, in) -> new Value.Int(sales.endCredit(hash(in, 0), number(in, 1))))
                 .with(MONEY, "book_risk", (at, in) -> truth(sales.bookRisk(hash(in, 0))))
                 .with(
                         MONEY,
@@ -208,6 +211,8 @@ final class LedgerNatives {
         deals.keep(deal, receipt, signed.claim().totalMicros());
         if (deal.lock().account().equals(self)) {
             node.receiptSigned(deal.lock().id(), signed.claim().totalMicros());
+        } else {
+            node.serving().signed(deal.lock().id(), signed.claim().totalMicros());
         }
         return true;
     }
@@ -249,6 +254,11 @@ final class LedgerNatives {
     }
 
     // ---- What a consumer risks
+
+    private long advanceLimit(Hash lock) {
+        Deals.Deal deal = deals.of(lock);
+        return deal == null ? 0 : trust.advanceLimitMicros(deal.lock(), clock.seconds());
+    }
 
     private boolean payAhead(Hash lock, long micros) {
         Deals.Deal deal = deals.of(lock);

@@ -31,6 +31,7 @@ public final class Rebuild {
             "host.removed_witnesses",
             "host.seen",
             "payer.receipts",
+            "provider.loans",
             "trust.anchors",
             "trust.convicted",
             "trust.dealt",

@@ -48,6 +48,20 @@ record Sales(
         return deal != null;
     }
 
+    /** The total up to which a lock is served without further receipts. */
+    long lend(Hash lock, long wantedMicros) {
+        Deals.Deal deal = deals.of(lock);
+        return deal == null ? 0 : node.serving().lend(lock, deal.totalMicros(), wantedMicros, clock.millis());
+    }
+
+    /** Every VM may run a minute unpaid, so that minute is no credit. Returns the total up to which the credit stays spent. */
+    long endCredit(Hash lock, long servedMicros) {
+        Deals.Deal deal = deals.of(lock);
+        long usedMicros = deal == null ? servedMicros : Math.max(0, servedMicros - Provider.unpaidMicros(deal.lock()));
+        node.serving().endCredit(lock, usedMicros);
+        return usedMicros;
+    }
+
     long aheadSeconds(PeerId consumer, long rateMicros) {
         return node.serving().aheadSeconds(consumer, rateMicros, clock.millis());
     }

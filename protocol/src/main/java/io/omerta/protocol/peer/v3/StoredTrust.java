@@ -181,9 +181,16 @@ final class StoredTrust implements RiskAccount.Changes {
                 belief, spending.micros(nowSeconds), provider, priceMicros, aheadSeconds, nowSeconds);
     }
 
-    /** Puts an advance at risk, once for each lock. */
+    /** The most that the advance for a lock may be, with what is booked for it already. */
+    long advanceLimitMicros(MoneyLock lock, long nowSeconds) {
+        long spare = Allowance.spareToPayMicros(
+                belief, spending.micros(nowSeconds), lock.provider(), lock.rateMicros(), nowSeconds);
+        return Math.min(lock.amountMicros(), Amounts.plus(spare, atRiskMicros(lock.id())));
+    }
+
+    /** Puts an advance at risk, in place of a lower one for the same lock. */
     void payAhead(MoneyLock lock, long micros, long nowSeconds) {
-        if (belief.riskOf(lock.id()).isEmpty()) {
+        if (micros > atRiskMicros(lock.id())) {
             belief.pay(lock.id(), micros, lock.provider(), nowSeconds);
             saveRisk(lock.id());
         }
@@ -193,6 +200,10 @@ final class StoredTrust implements RiskAccount.Changes {
     long settleAhead(Hash lock, long lostMicros) {
         belief.settleAdvance(lock, lostMicros);
         saveRisk(lock);
+        return atRiskMicros(lock);
+    }
+
+    long atRiskMicros(Hash lock) {
         return belief.riskOf(lock)
                 .map(risk -> risk.knownMicros() + risk.strangersMicros())
                 .orElse(0L);

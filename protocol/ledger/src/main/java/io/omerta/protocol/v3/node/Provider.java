@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.v3.ledger.Account;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a provider risks. It serves a firm lock without limit. For any other it charges what it serves to its trust in the consumer,
  * then to the allowance, until the lock counts in the firm ledger or has counted for 14 days. Only firm income adds trust.
+ * What it serves beyond the receipts of a consumer that is away is among its {@link Loans}.
  * After a restore it charges each earlier lock that names it: with its closing's total, or else in full.
  */
 public final class Provider {
@@ -76,6 +78,7 @@ public final class Provider {
     private final Map<Hash, Sale> sales;
 
     private final ForgottenSales forgotten;
+    private final Loans loans;
     private final Map<PeerId, Long> memberRisks = new LinkedHashMap<>();
     private final Set<Hash> changed = new LinkedHashSet<>();
 
@@ -104,6 +107,7 @@ public final class Provider {
         this.isListed = isListed;
         this.sales = store.summary("provider.sales", Codec.HASH, Codec.of(Sale.class));
         this.forgotten = new ForgottenSales(store);
+        this.loans = new Loans(store, limits.belief(), this::addRisk);
         sales.values().forEach(sale -> addRisk(sale.consumer(), sale.memberMicros()));
     }
 
@@ -162,7 +166,32 @@ public final class Provider {
                 : new Service.Serve(false);
     }
 
-    /** The most that a VM runs beyond its newest receipt. */
+    /**
+     * Reserves trust in a lock's consumer to serve it without receipts, and returns the total up to which it does. That never falls. The
+     * allowance is not lent, and the time that is signed for is charged first.
+     */
+    long lend(Hash id, long signedMicros, long wantedMicros, long nowMillis) {
+        loans.signed(id, signedMicros);
+        if (refusal(id, nowMillis) == null && limits.belief().terms().has(MoneyRule.CREDIT)) {
+            MoneyLock lock = locks.apply(id);
+            if (serve(id, signedMicros + unpaidMicros(lock), nowMillis) instanceof Service.Serve) {
+                loans.raise(
+                        id,
+                        lock.account(),
+                        signedMicros,
+                        Math.min(wantedMicros, lock.amountMicros()),
+                        memberSpareMicros(lock.account()),
+                        limits.belief().spareMicros(lock.account(), nowMillis / Millis.SECOND));
+            }
+        }
+        return loans.totalMicros(id, signedMicros);
+    }
+
+    Loans loans() {
+        return loans;
+    }
+
+    /** The most that a VM runs beyond its newest receipt or its loan. */
     public static long unpaidMicros(MoneyLock lock) {
         return Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, lock.rateMicros(), lock.amountMicros());
     }
@@ -187,7 +216,9 @@ public final class Provider {
         if (sale != null) {
             forgotten.remove(id);
             changed.add(id);
-            charge(id, sale, Math.max(0, Math.min(totalMicros, lockOf(id).amountMicros())), nowMillis);
+            Loans.Loan loan = loans.of(id);
+            long notLent = loan == null ? totalMicros : Math.max(loan.signedMicros(), totalMicros - loan.micros());
+            charge(id, sale, Math.clamp(notLent, 0, lockOf(id).amountMicros()), nowMillis);
         }
     }
 
@@ -354,6 +385,7 @@ public final class Provider {
                 && fact instanceof Outcome closing
                 && forgotten.has(closing.lock().id())) {
             Hash id = closing.lock().id();
+            loans.signed(id, closing.totalMicros());
             estimate(id, forgotten.closed(id, closing.totalMicros()), nowMillis);
         }
     }

@@ -37,6 +37,28 @@ public final class Serving {
         return provider.memberSpareMicros(member);
     }
 
+    /** Gives a consumer that is away credit up to a wanted total, as far as trust goes. Returns the total up to which its VM runs. */
+    public long lend(Hash lock, long signedMicros, long wantedMicros, long nowMillis) {
+        long totalMicros = provider.lend(lock, signedMicros, wantedMicros, nowMillis);
+        wake.accept(nowMillis);
+        return totalMicros;
+    }
+
+    /** A receipt for a total frees as much of a lock's credit. */
+    public void signed(Hash lock, long totalMicros) {
+        provider.loans().signed(lock, totalMicros);
+    }
+
+    /** The VM of a lock has ended, and has used its credit up to a total. The rest is free again. */
+    public void endCredit(Hash lock, long usedTotalMicros) {
+        provider.loans().end(lock, usedTotalMicros);
+    }
+
+    /** Frees the trust that a consumer has spent on credit for which it never signed. */
+    public void writeOffCredit(PeerId consumer) {
+        provider.loans().writeOff(consumer);
+    }
+
     /** Says that the service for a lock is over, and what it was worth. */
     public void served(Hash lock, long totalMicros, long nowMillis) {
         provider.served(lock, totalMicros, nowMillis);
