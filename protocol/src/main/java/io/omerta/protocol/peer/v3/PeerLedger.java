@@ -170,14 +170,17 @@ public final class PeerLedger {
         requireNonNull(sender).accept(to, new MessageParcel(setup.reader(), message));
     }
 
-    /** The allowance for paying ahead follows what this node has paid for rentals. */
+    /** The allowance for paying ahead follows what this node has paid for rentals, without advances that may have bought nothing. */
     private void noteSpending(Statement statement) {
         if (statement.kind() == Kind.CLOSING
                 && node.history().fact(statement.id()) instanceof Fact.Outcome outcome
                 && outcome.lock().account().equals(self)
                 && node.history().slots().candidates(outcome.slot()).size() == 1) {
             trust.spend(
-                    outcome.totalMicros(),
+                    Math.max(
+                            0,
+                            outcome.totalMicros()
+                                    - trust.atRiskMicros(outcome.lock().id())),
                     Math.min(clock.seconds(), outcome.lock().dueSeconds()));
         }
     }
@@ -279,6 +282,7 @@ public final class PeerLedger {
     /** The owner replaces the trust limit of a peer. */
     public void trust(PeerId peer, long micros) {
         trust.setByOwner(peer, micros, clock.seconds());
+        node.serving().writeOffCredit(peer);
     }
 
     // ---- Sessions
