@@ -27,6 +27,7 @@ workload:
   hourly_rate: 6 cr
   session_duration: 10 min
   metered:
+    without: [credit]
     away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 20 s, limit: 0.5 cr}
   locks: [{at: 1 min, consumer: node_0, provider: node_1, amount: 5 cr}]
   faulty:
@@ -84,7 +85,7 @@ variants:
       workload.metered.away.limit: 0.05 cr
       workload.delivery: once
       faults: [{type: pause, at: 4 min, duration: 90 s, nodes: [node_0]}]
-      attack.resisted: [{id: no-answers, metric: traffic.messages.session, over: every, at_most: 416}]
+      attack.resisted: [{id: no-answers, metric: traffic.messages.session, over: every, at_most: 422}]
       workload.faulty[0].changes:
         - transaction: "01@2"
           replace: composes Provider.SERVING -> 02 version 3 Provider.keep

@@ -25,6 +25,7 @@ workload:
   hourly_rate: 6 cr
   session_duration: 11 min
   metered:
+    without: [credit]
     away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 20 s, limit: 4 cr}
   locks: [{at: 1 min, consumer: node_0, provider: node_1, amount: 5 cr}]
   faulty:

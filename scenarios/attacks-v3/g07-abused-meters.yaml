@@ -24,6 +24,7 @@ workload:
   session_duration: 20 s
   ledger: {admitted: [node_0]}
   metered:
+    without: [credit]
     away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 5 s, limit: 0.5 cr}
   locks:
     - {at: 60 s, consumer: node_0, provider: node_1, amount: 1 cr}   # not shown to be its session

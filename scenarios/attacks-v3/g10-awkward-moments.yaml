@@ -21,6 +21,7 @@ attack:
 network: {preset: omerta, nodes: 3, loss: off}
 workload:
   type: sessions
+  metered: {without: [credit]}
   hourly_rate: 6 cr
   session_duration: 68 s
   locks: [&rental {at: 1 min, consumer: node_2, provider: node_1, amount: 5 cr}]

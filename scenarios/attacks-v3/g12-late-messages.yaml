@@ -21,6 +21,7 @@ attack:
 network: {preset: omerta, nodes: 3, loss: off}
 workload:
   type: sessions
+  metered: {without: [credit]}
   hourly_rate: 6 cr
   session_duration: 30 s
   ledger: {admitted: [node_1]}

@@ -32,6 +32,7 @@ workload:
   session_duration: 30 min
   hourly_rate: 6 cr
   metered:
+    without: [credit]
     away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 2 min, limit: 5 cr}
   locks: [{at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr}]
 faults: [{type: pause, at: 8 min, duration: 20 min, nodes: [node_0]}]

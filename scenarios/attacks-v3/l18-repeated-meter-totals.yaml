@@ -26,6 +26,7 @@ workload:
   session_duration: 30 min
   hourly_rate: 6 cr
   metered:
+    without: [credit]
     away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 20 s, limit: 0.5 cr}
   locks: [{at: 2 min, consumer: node_0, provider: node_1, amount: 5 cr}]
   faulty: [{nodes: [node_1], behaviour: idle-provider}]

@@ -1,6 +1,7 @@
 package io.omerta.protocol.rental;
 
 import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -23,6 +24,9 @@ public record Metering(MachineView machine) {
 
     /** A minute ahead, and what meters may add. */
     private static final long PREPAID_MILLIS_MAX = 180_000;
+
+    /** Half of the time for which transaction 01 goes by a fetch. */
+    private static final long FETCH_MILLIS = 30_000;
 
     private static final List<String> ORDERLY_ENDS = List.of("DONE", "TIME_IS_OVER", "MONEY_IS_OVER");
 
@@ -55,6 +59,56 @@ public record Metering(MachineView machine) {
         return machine.variable("lock") instanceof Struct lock
                 && lock.get("meters") instanceof ValueList meters
                 && meters.size() > 0;
+    }
+
+    /** For a consumer: whether it has called {@code leave}, so that its VM may run on an advance and on credit. */
+    public boolean isDetached() {
+        return is("detached");
+    }
+
+    /** For a consumer that has left: whether the provider has answered, and three meters if it has asked any. */
+    public boolean isAnswered() {
+        return machine.variable("credit") instanceof Value.Int
+                && (hasMetersTakenOver() || !(machine.variable("away") instanceof Struct));
+    }
+
+    /** For a consumer that has left: whether credit or meters cover all that it wants. */
+    public boolean isCovered() {
+        return coveredMicros() >= number("wanted");
+    }
+
+    /** For a consumer that has left: how much longer the VM runs without it. */
+    public long aloneMillis() {
+        return Math.max(0, millisFor(coveredMicros()) - servedMillis());
+    }
+
+    private long coveredMicros() {
+        return Math.max(Math.max(number("total"), number("credit")), hasMetersTakenOver() ? field("away", "limit") : 0);
+    }
+
+    private boolean hasMetersTakenOver() {
+        return machine.variable("taken") instanceof ValueList taken && taken.size() >= Price.METERS_SIGN;
+    }
+
+    /** For a consumer that has what its VM holds: whether to call {@code fetched}, so that it signs for any time in which it was away. */
+    public boolean isFetchDue(long nowMillis) {
+        return isDetached()
+                && machine.state().name().equals("METERED")
+                && Math.abs(nowMillis - number("fetched_at")) >= FETCH_MILLIS;
+    }
+
+    /** For a consumer: whether its last probe has reached a VM that ran without it. Where there are no results, that stands for a fetch. */
+    public boolean isBack() {
+        return is("missed") && is("reached") && isFetchDue(number("looked_at"));
+    }
+
+    /** For a consumer: whether it was told to stop, and first waits to sign for the time in which it was away. */
+    public boolean isStopping() {
+        return machine.variable("stop_at") instanceof Value.Timestamp;
+    }
+
+    private boolean is(String variable) {
+        return machine.variable(variable) instanceof Value.Bool flag && flag.value();
     }
 
     /** For a consumer: whether the provider waits for the lock to be firm. */

@@ -22,6 +22,16 @@ public final class JournalAccess {
                 .toList();
     }
 
+    /** The present texts as they decided before a revision. */
+    public static List<TransactionSpec> transactionsBefore(int revision) {
+        return Stream.of(ShippedTransactions.values())
+                .map(ShippedTransactions::source)
+                .map(file -> Source.of(file.name(), file.text().replace("is_revised(" + revision + ")", "false")))
+                .map(file -> TransactionSpec.compile(
+                        Checker.check(file, ShippedTransactions.imports()).requireModel()))
+                .toList();
+    }
+
     /** The same journal as release 0.5 would have written it. */
     public static List<byte[]> asOfRelease05(List<byte[]> journal) {
         PeerJournal parts = PeerJournal.split(journal);

@@ -76,6 +76,9 @@ final class MoneyExplorations {
                 .answer("keep_receipt", "true")
                 .answer("keep_metered", "true")
                 .answer("book_risk", "true")
+                .answer("advance_limit", "90")
+                .answer("lend", "90")
+                .answer("end_credit", "0")
                 .answer("risk_ahead", "true")
                 .answer("settle_ahead", "0")
                 .answer("convicted_meters", "[]");
@@ -121,10 +124,11 @@ final class MoneyExplorations {
 
     private static Exploration session(ShippedTransactions transaction) {
         return switch (transaction) {
-            case MONEY_LOCK -> lock(Variant.of(transaction))
-                    .call("Consumer.pay(known, Provider, 100)")
-                    .answer("begins", "AT_ONCE|SOON|LATER|NEVER")
-                    .ticks();
+            case MONEY_LOCK ->
+                lock(Variant.of(transaction))
+                        .call("Consumer.pay(known, Provider, 100)")
+                        .answer("begins", "AT_ONCE|SOON|LATER|NEVER")
+                        .ticks();
             case METERING -> metering();
 
             case WITNESS_HEALTH -> health(Variant.of(transaction));

@@ -259,8 +259,8 @@ class MoneyMeteringGuardsTest {
     @Test
     void aMeterEndsInTimeAlsoIfTheMachinePausesForEver() {
         provider.await("RUNNING");
+        MoneyScripts.lose(harness, "RECEIPT", "METER_TOTAL", "CREDIT_REQUEST");
         consumer.trigger("leave", new Value.Int(CREDIT), new Value.Timestamp(harness.nowMillis() + 200_000));
-        MoneyScripts.lose(harness, "RECEIPT", "METER_TOTAL");
 
         harness.runSeconds(260);
 

@@ -81,6 +81,11 @@ final class MoneyMeteringScripts {
             silence(harness, 2, 3);
             away(harness, 3 * CREDIT / 2, 30 * MINUTE);
         }));
+        scripts.put("away with three silent meters and no credit", known(harness -> {
+            harness.provider().money.trust(harness.peer(MoneyHarness.CONSUMER), 0);
+            silence(harness, 2, 3, 4);
+            away(harness, 3 * CREDIT / 2, 30 * MINUTE);
+        }));
         scripts.put("away with three silent meters", known(harness -> {
             silence(harness, 2, 3, 4);
             away(harness, 3 * CREDIT / 2, 30 * MINUTE);

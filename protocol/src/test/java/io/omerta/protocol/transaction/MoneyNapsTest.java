@@ -52,6 +52,7 @@ class MoneyNapsTest {
 
     /** What the provider has signed as its last claim, in seconds of service. */
     private long paidSeconds(Hash session) {
+        harness.trigger(CONSUMER, MoneyScripts.key("01@2", session, "Consumer"), "fetched");
         harness.trigger(CONSUMER, MoneyScripts.key("01@2", session, "Consumer"), "stop", new Value.EnumMember("DONE"));
         run(session, MINUTE);
         Value total = Forge.field(harness.blocks(PROVIDER, "MONEY_CLOSED").get(0), "closing", "total");
@@ -178,6 +179,11 @@ class MoneyNapsTest {
                 new Value.EnumMember("MACHINE_DIED"), harness.variable(PROVIDER, "01", session, "Provider", "reason"));
     }
 
+    /** So that a VM depends on its meters. */
+    private void giveNoCredit() {
+        harness.provider().money.trust(harness.peer(CONSUMER), 0);
+    }
+
     private void leave(Hash session, long limitMicros) {
         harness.trigger(
                 CONSUMER,
@@ -192,6 +198,7 @@ class MoneyNapsTest {
     void metersSignThroughTheNightAndTheConsumerGoesOnFromThere() {
         harness.transcript = new Transcript();
         Hash session = begun(true);
+        giveNoCredit();
         leave(session, 20 * CREDIT);
         assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
         harness.network.lossRate = 0.05;
@@ -264,8 +271,9 @@ class MoneyNapsTest {
         assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
     }
 
-    /** One after the other, or all at once, while the consumer sleeps. */
+    /** One after the other, or all at once, while the consumer sleeps. The provider gives no credit. */
     private void napsOfTheMeters(Hash session, boolean atOnce) {
+        giveNoCredit();
         leave(session, 20 * CREDIT);
         harness.consumer().isAsleep = true;
         for (int meter = 2; meter <= 6; meter++) {

@@ -143,6 +143,10 @@ final class MoneyScripts {
         harness.consumer().isAsleep = true;
         harness.runSeconds(seconds);
         harness.consumer().wake();
-        harness.runSeconds(5 * MINUTE);
+        harness.runSeconds(MINUTE);
+        if (harness.state(CONSUMER, "01", session, "Consumer").equals("METERED")) {
+            harness.trigger(CONSUMER, key("01@2", session, "Consumer"), "fetched");
+        }
+        harness.runSeconds(4 * MINUTE);
     }
 }

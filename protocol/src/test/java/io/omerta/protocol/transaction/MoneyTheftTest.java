@@ -208,7 +208,8 @@ class MoneyTheftTest {
                     .model()
                     .natives()
                     .forEach(function -> assertTrue(
-                            List.of(MONEY, "omerta.vm", "omerta.rate").contains(function.library()),
+                            List.of(MONEY, "omerta.vm", "omerta.rate", "omerta.revision")
+                                    .contains(function.library()),
                             function::toString));
         }
     }

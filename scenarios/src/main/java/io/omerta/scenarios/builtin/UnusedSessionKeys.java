@@ -91,11 +91,11 @@ final class UnusedSessionKeys {
     private static void addMeters(Scenario scenario, SessionsSpec spec, List<Warning> idle) {
         SessionsSpec.Absence absence = spec.metered().absence();
         int meters = absence == null ? MoneyLock.CABAL : UnusedSettings.count(absence.meters(), scenario);
-        if (meters != MoneyLock.CABAL) {
+        if (meters != MoneyLock.CABAL && meters != 0) {
             idle.add(new Warning(
-                    meters == 0 ? WarningId.CONFLICTING_SETTINGS : WarningId.NEVER_RAN,
-                    (meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
-                            + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL));
+                    WarningId.NEVER_RAN,
+                    "no lock can be made: workload.metered.away.meters has " + meters + " nodes, and needs "
+                            + MoneyLock.CABAL));
         }
     }
 

@@ -53,6 +53,9 @@ final class Worker {
     private boolean isHandingOver;
     private volatile boolean closed;
 
+    /** Whether the VM has answered about an attempt. Only for the thread that follows them. */
+    private boolean hasDelivered;
+
     Worker(Job job, Shared shared, Fleet.Machine machine) {
         this.job = job;
         this.shared = shared;
@@ -182,6 +185,9 @@ final class Worker {
         try {
             while (!closed && why.isEmpty()) {
                 Attempt attempt = next();
+                if (attempt == null && hasDelivered && !machine.isSilent()) {
+                    noteFetched(); // it holds nothing more
+                }
                 why = attempt == null ? "" : follow(attempt);
                 why = why.isEmpty() ? shared.silences().trouble(machine) : why;
             }
@@ -261,7 +267,11 @@ final class Worker {
 
     private Optional<AttemptRun.Result> poll(Attempt attempt, AttemptRun run) throws IOException {
         try {
-            return run.poll(watch.endMillis() - shared.fleet().nowMillis() < LAST_CALL_MILLIS);
+            Optional<AttemptRun.Result> result =
+                    run.poll(watch.endMillis() - shared.fleet().nowMillis() < LAST_CALL_MILLIS);
+            hasDelivered = true;
+            noteFetched();
+            return result;
         } catch (TaskFiles.UnpackingException e) {
             String why = String.valueOf(e.getMessage());
             shared.results().storeEmpty(attempt);
@@ -271,6 +281,12 @@ final class Worker {
             if (run.takeCheckpointAdvanced()) {
                 job.report(new JobEvent.Checkpointed(machine.id(), attempt.task(), attempt.number()));
             }
+        }
+    }
+
+    private void noteFetched() {
+        if (machine instanceof Detachable paid) {
+            paid.fetched();
         }
     }
 

@@ -385,6 +385,16 @@ final class RentingPair implements AutoCloseable {
                 : deals.stream().mapToLong(Wallet.Deal::claimedMicros).sum();
     }
 
+    /** Lets the provider work until a time, in steps that it does not take for a sleep. */
+    void passWithoutConsumer(long untilNanos) {
+        while (clock.wallNanos() < untilNanos) {
+            clock.skip(STEP);
+            for (int round = 0; round < 2; round++) {
+                peers[PROVIDER].lookWhenSynced(peer -> true).join();
+            }
+        }
+    }
+
     void await(Callable<Boolean> condition) throws Exception {
         long until = System.nanoTime() + 120_000_000_000L;
         while (!condition.call()) {
@@ -415,9 +425,10 @@ final class RentingPair implements AutoCloseable {
             for (int step = 0; step < 6 && !condition.call(); step++) {
                 clock.skip(STEP);
                 for (int round = 0; round < 4; round++) {
-                    listeners.keySet().forEach(node -> peers[node]
-                            .lookWhenSynced(peer -> true)
-                            .join());
+                    listeners
+                            .keySet()
+                            .forEach(node ->
+                                    peers[node].lookWhenSynced(peer -> true).join());
                     wire.submit(() -> {}).get();
                 }
                 rental.look(true);

@@ -250,7 +250,7 @@ class JobTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_METERS, has not dealt with five", "ASKED, fewer than three"})
+    @CsvSource({"NO_METERS, does not cover the whole job", "ASKED, have not answered"})
     void aMachineThatNobodyPaysForIsNotSaidToGoOnAlone(Fleet.Leave leave, String why) throws Exception {
         fleet.add(1, 2);
         fleet.leaves.put("m1", leave);
@@ -262,11 +262,34 @@ class JobTest {
                 .filter(line -> line.startsWith("keep this node running"))
                 .toList();
         assertEquals(1, warnings.size(), "" + view.lines());
-        assertTrue(warnings.get(0).contains(why) && warnings.get(0).contains("VM m1"), warnings.get(0));
+        assertTrue(
+                warnings.get(0).contains(why) && warnings.get(0).contains("VM m1 pauses after 2 h 5 min"),
+                warnings.get(0));
         assertFalse(view.isAlone());
         fleet.leaves.clear();
         assertTrue(awaitLine("m1 now goes on without this node").isAlone());
         finished();
+    }
+
+    @Test
+    void aDetachedVmIsPaidForItsCreditOnlyWhenItHasAnsweredAboutItsTasks() throws Exception {
+        fleet.add(1, 1);
+        start(1, waiting(), 1, Long.MAX_VALUE, true);
+        await(Job.View::isAlone);
+        job.close();
+        fleet.reconnect();
+        fleet.isCutOff = true;
+        start(1, waiting(), 1, Long.MAX_VALUE, true);
+        awaitLine("no provider can be reached");
+        fleet.fetched.clear();
+        fleet.unanswered.clear();
+        await(view -> fleet.unanswered.size() > 1);
+        assertEquals(Set.of(), fleet.fetched);
+
+        fleet.isCutOff = false;
+        finished();
+
+        assertEquals(Set.of("m0"), fleet.fetched);
     }
 
     @Test

@@ -72,6 +72,9 @@ final class ShellFleet implements Fleet {
     /** The machines that were told to go on alone, and what comes of it where they do not. */
     final Set<String> left = ConcurrentHashMap.newKeySet();
 
+    /** The VMs of which the job has said that it has what they hold. */
+    final Set<String> fetched = ConcurrentHashMap.newKeySet();
+
     final Map<String, Leave> leaves = new ConcurrentHashMap<>();
 
     /** When every rental ends; 0 if that is unknown. An hour costs as much as a machine. */
@@ -245,7 +248,7 @@ final class ShellFleet implements Fleet {
         return script.replaceAll("/tmp(/\\.?omerta-)", Matcher.quoteReplacement(folder.toString()) + "$1");
     }
 
-    private final class ShellMachine implements Machine {
+    private final class ShellMachine implements Machine, Detachable {
         final String id;
         final PeerId provider;
         final Path own;
@@ -367,6 +370,16 @@ final class ShellFleet implements Fleet {
         @Override
         public boolean isSilent() {
             return isCutOff || silent.contains(provider);
+        }
+
+        @Override
+        public long aloneSeconds() {
+            return 7_500;
+        }
+
+        @Override
+        public void fetched() {
+            fetched.add(id);
         }
 
         @Override

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
@@ -202,6 +203,7 @@ class RentalsOnV3Test {
         Town town = Town.founded(8, 4);
         Resident consumer = town.get(6);
         Rental rental = consumer.rent(town.get(7), 10 * CREDIT, town.ids(0, 5).toArray(PeerId[]::new));
+        consumer.take(new PeerCommand.Trust(town.get(7).id, 3 * CREDIT).toInput());
         town.run(MINUTE);
         rental.trigger("leave", new Value.Int(3 * CREDIT), new Value.Timestamp(town.nowMillis + 5_000L * HOUR));
         town.run(5);

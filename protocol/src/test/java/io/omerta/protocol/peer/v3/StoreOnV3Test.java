@@ -16,6 +16,7 @@ import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -119,6 +120,14 @@ class StoreOnV3Test {
         town.run(MINUTE);
         rental.stop();
         pause.run();
+
+        // A rental on credit lasts through the restarts.
+        Rental detached = payer.rent(town.get(2), 2 * CREDIT);
+        town.run(2);
+        detached.trigger("leave", new Value.Int(2 * CREDIT), new Value.Timestamp(town.nowMillis + 1_000L * DAY));
+        pause.run();
+        detached.trigger("fetched");
+        detached.stop();
 
         // Enough requests for the index of the own account to book them, with a lock that is open.
         Rental open = town.get(1).rent(town.get(0), CREDIT);

@@ -98,11 +98,15 @@ final class Town {
 
     /** All have the same balance. The listed ones form a ring, and each of the others is linked to the steward. */
     Town found(int listed, int witnesses, UnaryOperator<LedgerSetup> choices) {
+        return found(listed, witnesses, RATE, choices);
+    }
+
+    Town found(int listed, int witnesses, long rateMicros, UnaryOperator<LedgerSetup> choices) {
         Map<PeerId, Long> balances = new TreeMap<>();
         residents.forEach(resident -> balances.put(resident.id, BALANCE));
         Founding founding = Founding.of(reader, get(0).identity, ids(0, listed), ids(0, witnesses), balances);
-        residents.forEach(
-                each -> each.begin(founding.newStore(), store -> choices.apply(LedgerSetup.of(founding, store, RATE))));
+        residents.forEach(each ->
+                each.begin(founding.newStore(), store -> choices.apply(LedgerSetup.of(founding, store, rateMicros))));
         for (int i = 0; i < residents.size(); i++) {
             link(get(i), get(i < listed ? (i + 1) % listed : 0));
         }

@@ -74,15 +74,18 @@ public final class MeteredSchema {
             "8",
             "Hours a day that they are online, each from its own starting hour.");
 
-    private static final Key<NodeSelector> METERS =
-            Key.required("meters", SelectorSchema.NODES, "Five nodes that sign in the consumers' place.");
+    private static final Key<NodeSelector> METERS = Key.withDefault(
+            "meters", SelectorSchema.NODES, "{fraction: 0}", "Five nodes that sign in the consumers' place, or none.");
     private static final Key<Long> AFTER = Key.withDefault(
             "after",
             QuantitySchema.durationAtLeast(0),
             "10 min",
             "Time from the start of service until the consumer leaves.");
-    private static final Key<Long> LIMIT =
-            Key.required("limit", QuantitySchema.moneyAtLeast(1), "The most that the meters may sign for.");
+    private static final Key<Long> LIMIT = Key.required(
+            "limit",
+            QuantitySchema.moneyAtLeast(1),
+            "The highest total of a session that runs without its consumer. Meters sign as much of it as the consumer's trust covers,"
+                    + " and the provider gives credit for as much as its own trust does.");
     private static final Key<Absence> AWAY = Key.optional(
             "away",
             ObjectSchema.of(
@@ -90,9 +93,9 @@ public final class MeteredSchema {
                     List.of(METERS, AFTER, LIMIT),
                     fields -> new Absence(fields.get(METERS), fields.get(AFTER), fields.get(LIMIT))),
             "consumers stay online",
-            "Whether consumers go offline while their VMs run, and who signs for them. The session ends as usual.");
+            "Whether consumers go offline while their VMs run, and what that may cost. The session ends as usual.");
     private static final List<MoneyRule> TRUST_RULES =
-            List.of(MoneyRule.BOOK, MoneyRule.ALLOWANCE, MoneyRule.LASTING_LOSS);
+            List.of(MoneyRule.BOOK, MoneyRule.ALLOWANCE, MoneyRule.LASTING_LOSS, MoneyRule.CREDIT);
 
     static final Key<List<MoneyRule>> WITHOUT = Key.withDefault(
             "without",

@@ -66,7 +66,8 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
     boolean isForAgents() {
         return (!isCheckup(transaction) || isOnRequest())
                 && !(ShippedTransactions.CLOSING_V3.id().equals(transaction) && name().equals("rest"))
-                && !(transaction.equals(ShippedTransactions.METERING.id()) && name().equals("renews"))
+                && !(transaction.equals(ShippedTransactions.METERING.id())
+                        && List.of("renews", "fetched").contains(name()))
                 && model.parameters().stream()
                         .allMatch(parameter -> parameter.type() instanceof Type.Scalar
                                 || parameter.type() instanceof Type.EnumOf

@@ -1,8 +1,10 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.language.model.StateModel;
+import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Step;
+import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -154,8 +156,8 @@ final class SessionOwners {
         switch (arrival) {
             case "00@2.Consumer.FAILED" -> neverLocks(node, key);
 
-            case "02@3.Consumer.PAID", "02@3.Consumer.UNCLOSED" -> close(
-                    node, key.session(), SessionPayment.micros(machine));
+            case "02@3.Consumer.PAID", "02@3.Consumer.UNCLOSED" ->
+                close(node, key.session(), SessionPayment.micros(machine));
             case "02@3.Provider.CLOSED" -> {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
@@ -183,11 +185,19 @@ final class SessionOwners {
         }
     }
 
-    /** A machine of a node took an input. */
+    /** A machine of a node took an input. A consumer that was away fetches what its VM holds as soon as it reaches it. */
     void stepped(int node, SessionKey key, Step step) {
         NodeOwner other = others.isEmpty() ? null : others.get(node);
         if (other != null) {
             other.stepped(key, step.input(), step.outcome());
+        }
+        boolean mayHaveLeft = other != null || spec.metered().absence() != null;
+        if (mayHaveLeft
+                && step.input() instanceof MachineInput.Expired
+                && key.transaction().equals("01@2")
+                && key.role().equals("Consumer")
+                && new Metering(step.outcome().next()).isBack()) {
+            trigger(node, key, "fetched", 0);
         }
     }
 
@@ -246,7 +256,7 @@ final class SessionOwners {
         }
     }
 
-    /** A consumer that does not stay lets its meters sign for it, until the lock ends or the machine is not needed any more. */
+    /** A consumer that does not stay lets its meters sign for it and asks for credit, until the lock ends or the machine is not needed any more. */
     private void leaveLater(int consumer, SessionKey key) {
         SessionsSpec.Absence absence = spec.metered().absence();
         if (absence != null && !ended.contains(key.session())) {

@@ -9,7 +9,6 @@ import io.omerta.node.rent.payment.Payment.Standing;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
@@ -19,7 +18,6 @@ import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -289,7 +287,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     @Override
     public void end(Hash session) {
         Configuration metering = machine(SESSION, session);
-        if (metering != null && GOING_ON.contains(metering.state().name())) {
+        if (metering != null && GOING_ON.contains(metering.state().name()) && !new Metering(metering).isStopping()) {
             trigger(new SessionKey(SESSION, session, CONSUMER), "stop", new Value.EnumMember("DONE"));
         }
     }
@@ -300,12 +298,8 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         if (metering == null || !metering.state().name().equals(METERED)) {
             return Fleet.Leave.ASKED;
         }
-        if (!(metering.variable("lock") instanceof Struct lock)
-                || !(lock.get("meters") instanceof ValueList meters)
-                || meters.size() == 0) {
-            return Fleet.Leave.NO_METERS;
-        }
-        if (!(metering.variable("away") instanceof Struct)) {
+        Metering left = new Metering(metering);
+        if (!left.isDetached()) {
             trigger(
                     new SessionKey(SESSION, session, CONSUMER),
                     "leave",
@@ -313,8 +307,18 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                     new Value.Timestamp(untilMillis));
             return Fleet.Leave.ASKED;
         }
-        return metering.variable("taken") instanceof ValueList taken && taken.size() >= Price.METERS_SIGN
-                ? Fleet.Leave.GOES_ON
-                : Fleet.Leave.ASKED;
+        if (left.isCovered()) {
+            return Fleet.Leave.GOES_ON;
+        }
+        return left.isAnswered() ? Fleet.Leave.NO_METERS : Fleet.Leave.ASKED;
+    }
+
+    @Override
+    public void fetched(Hash session) {
+        if (metering(session).filter(each -> each.isFetchDue(peer.nowMillis())).isPresent()) {
+            // A node that is too busy for it is asked again after the next fetch.
+            boolean unused = peer.command(
+                    new SessionCommand.Trigger(new SessionKey(SESSION, session, CONSUMER), "fetched", List.of()));
+        }
     }
 }

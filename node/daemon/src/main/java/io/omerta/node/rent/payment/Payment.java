@@ -145,4 +145,7 @@ public interface Payment {
     default Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
         return Fleet.Leave.GOES_ON;
     }
+
+    /** The consumer has what the VM of a session holds, and so signs for any time in which it was away. Does not block. */
+    default void fetched(Hash session) {}
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Whatever the other side does, an honest provider never serves more than a minute unpaid, and an honest consumer never signs for
+ * Whatever the other side does, an honest provider never serves more than a minute beyond its receipts and the credit that it has given, and an honest consumer never signs for
  * much longer than it, or three meters, have seen its machine run.
  */
 public final class FairPay implements SessionCheck {
@@ -104,7 +104,8 @@ public final class FairPay implements SessionCheck {
         if (Variables.of(machine, "lock") instanceof Struct lock) {
             Hash session = key.session();
             long measured = prices.worthMicros(session, lock, times.stopSeconds(key));
-            long unpaid = Math.max(prices.servedMicros(session, machine), measured) - number(machine, "total");
+            long unpaid = Math.max(prices.servedMicros(session, machine), measured)
+                    - Math.max(number(machine, "total"), number(machine, "credit"));
             findings.expect(
                     unpaid <= prices.worthMicros(session, lock, UNPAID_SECONDS) + 1,
                     timeNanos,

@@ -3,7 +3,7 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +54,7 @@ final class ServiceTimes {
                 watch.reachedNanos = nowNanos;
             }
             long most = watch.runs ? Math.max(elapsed, byClock) : 0;
-            if (machine.variable("away") instanceof Struct) {
+            if (Value.Bool.TRUE.equals(Variables.of(machine, "detached"))) {
                 watch.servedNanos += most;
             } else if (wasAbsent || nowNanos - watch.reachedNanos <= NOTICED_NANOS) {
                 watch.servedNanos += wasAbsent ? Math.min(most, UNATTENDED_NANOS) : most;
