@@ -32,14 +32,14 @@ public interface Fleet {
 
     /** What becomes of a machine when this node is away. */
     enum Leave {
-        /** It is paid for, and runs. */
+        /** It runs for all its time, on its provider's credit or on what meters sign. */
         GOES_ON,
 
-        /** Too few of those who are to pay for it have said so yet. */
+        /** Its provider or its meters have not answered yet. */
         ASKED,
 
-        /** Nobody else can pay for it. */
-        NO_METERS
+        /** Neither side trusts the other for all its time: see {@link Detachable#aloneSeconds}. */
+        TOO_SHORT
     }
 
     /**

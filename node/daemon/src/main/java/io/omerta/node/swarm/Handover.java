@@ -24,7 +24,7 @@ final class Handover {
         boolean isWaiting = false;
         for (Fleet.Machine machine : machines) {
             Fleet.Leave leave = goOn.contains(machine.id()) ? Fleet.Leave.GOES_ON : machine.leave();
-            if (leave == Fleet.Leave.NO_METERS) {
+            if (leave == Fleet.Leave.TOO_SHORT) {
                 warn(
                         machine,
                         "the provider's trust in it does not cover the whole job (its owner can raise that with \"omerta node trust\")");

@@ -58,11 +58,29 @@ class DetachedRentalIT {
     }
 
     @Test
+    void aRenewalWaitsForTheFetchAndItsSessionGetsCreditToo() throws Exception {
+        try (RentingPair pair = new RentingPair(folder, 3 * HOUR)) {
+            pair.lookUntil(() ->
+                    pair.rental.leave() == Fleet.Leave.GOES_ON || metering(pair).isAnswered());
+            Hash first = pair.rental.current().session();
+
+            stayDown(pair, Duration.ofMinutes(40));
+            pair.lookUntil(() -> metering(pair).isStopping());
+            pair.payment.fetched(first);
+            pair.lookUntil(() -> !pair.rental.current().session().equals(first)
+                    && metering(pair).isDetached()
+                    && metering(pair).isCovered());
+
+            assertEquals(2_430, (double) release(pair) / MICROS_PER_SECOND, 30);
+        }
+    }
+
+    @Test
     void aCreditThatIsTooShortIsReportedWithItsLength() throws Exception {
         try (RentingPair pair = new RentingPair(folder, HOUR)) {
             pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), PRICE / 2).toInput());
 
-            pair.lookUntil(() -> pair.rental.leave() == Fleet.Leave.NO_METERS);
+            pair.lookUntil(() -> pair.rental.leave() == Fleet.Leave.TOO_SHORT);
 
             assertEquals(1_800_000, (double) metering(pair).aloneMillis(), 90_000);
         }

@@ -250,7 +250,7 @@ class JobTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_METERS, does not cover the whole job", "ASKED, have not answered"})
+    @CsvSource({"TOO_SHORT, does not cover the whole job", "ASKED, have not answered"})
     void aMachineThatNobodyPaysForIsNotSaidToGoOnAlone(Fleet.Leave leave, String why) throws Exception {
         fleet.add(1, 2);
         fleet.leaves.put("m1", leave);

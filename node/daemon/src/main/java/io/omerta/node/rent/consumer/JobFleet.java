@@ -9,6 +9,7 @@ import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.shell.MachineLine;
 import io.omerta.node.swarm.Blame;
+import io.omerta.node.swarm.Detachable;
 import io.omerta.node.swarm.Downloading;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.JobOrder;
@@ -237,7 +238,7 @@ public final class JobFleet implements Fleet {
         return new Cost(micros.values().stream().mapToLong(Long::longValue).sum(), feesMicros, isFinal, micros);
     }
 
-    private final class JobMachine implements Machine, Downloading, Repriced {
+    private final class JobMachine implements Machine, Detachable, Downloading, Repriced {
         private final Rented rented;
         private final MachineLine connection;
 
@@ -344,6 +345,16 @@ public final class JobFleet implements Fleet {
         @Override
         public Leave leave() {
             return tenant.rentals().leave(rented);
+        }
+
+        @Override
+        public long aloneSeconds() {
+            return tenant.rentals().aloneSeconds(rented);
+        }
+
+        @Override
+        public void fetched() {
+            tenant.rentals().fetched(rented);
         }
 
         @Override

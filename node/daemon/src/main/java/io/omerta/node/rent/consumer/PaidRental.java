@@ -315,7 +315,7 @@ final class PaidRental implements Rental {
     @Override
     public synchronized Fleet.Leave leave() {
         Term current = state.current;
-        state.isLeftToMeters = hasMeters();
+        state.isLeftToMeters = true;
         Fleet.Leave leave = payment.leave(
                 current.session(),
                 Credits.price(current.microsPerHour(), current.seconds()),

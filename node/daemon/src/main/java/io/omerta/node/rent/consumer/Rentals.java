@@ -170,6 +170,19 @@ public final class Rentals {
         return rental(rented).leave();
     }
 
+    /** How much longer a VM runs if this node goes away now. */
+    long aloneSeconds(Rented rented) {
+        return ports.payment()
+                .metering(rental(rented).current().session())
+                .map(metering -> metering.aloneMillis() / 1_000)
+                .orElse(0L);
+    }
+
+    /** See {@link Payment#fetched}. */
+    void fetched(Rented rented) {
+        ports.payment().fetched(rental(rented).current().session());
+    }
+
     /** Begins to be the network of a machine, which is on the disk before money is. */
     Tenancy begin(Rented rented) throws IOException {
         return begin(rented, rented.seconds(), rented.microsPerHour());

@@ -310,7 +310,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         if (left.isCovered()) {
             return Fleet.Leave.GOES_ON;
         }
-        return left.isAnswered() ? Fleet.Leave.NO_METERS : Fleet.Leave.ASKED;
+        return left.isAnswered() ? Fleet.Leave.TOO_SHORT : Fleet.Leave.ASKED;
     }
 
     @Override
