@@ -40,6 +40,11 @@ groups:
         expr: omerta_witness_silent == 1
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has had no testimony of {{ $labels.witness }} for 14 days; see omerta node status"}
+      - alert: OmertaForceNeeded
+        expr: omerta_slots_split > 0 or omerta_finality_stalled == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "payments at {{ $labels.instance }} do not become firm without a forced term; see omerta node status"}
       - alert: OmertaDebt
         expr: omerta_in_debt == 1
         for: 1h

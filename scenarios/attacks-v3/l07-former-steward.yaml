@@ -7,7 +7,7 @@ attack:
   id: L7
   attacker: the founder, after the members have appointed another steward
   idea: Its admissions would create money, and its seals are senior to those of its successor.
-  defence: The member list pins the heads that count of a former steward.
+  defence: Its successor's opening pins the heads that count of a former steward.
   happened:
     - {metric: plan.firm_payments, over: every, at_least: 1}
   resisted:

@@ -7,7 +7,7 @@ attack:
   id: L8
   attacker: an account that reaches the steward first
   idea: The steward has forgotten a payment that it has sealed.
-  defence: A restored steward signs nothing until its peers have answered.
+  defence: A restored sole witness decides nothing until every member has answered.
   happened:
     - {metric: plan.contested_slots, over: every, at_least: 1}
     - {metric: plan.firm_payments, over: every, at_least: 1}

@@ -7,7 +7,7 @@ attack:
   id: L9
   attacker: an account that can cut the steward off for 16 days
   idea: Alone, the steward would decide and seal the rival of a payment that the other three have made firm.
-  defence: Only a command of the steward's owner changes the witnesses.
+  defence: Only a command of the steward's owner forces a term.
   happened:
     - {metric: plan.contested_slots, over: every, at_least: 1}
     - {metric: plan.firm_payments, over: every, at_least: 1}

@@ -64,3 +64,59 @@ def test_it_exits_with_3_for_anything_but_a_whole_history(tmp_path, text):
     result = check(tmp_path, text.encode())
     assert result.returncode == 3
     assert "omerta node history --json" in result.stderr
+
+
+def payment(name, prev, payee, request=None):
+    fields = {"account": "ann", "kind": "pay", "amount": 30, "due": 0, "lock": "", "repeats": None}
+    return {"type": "entry", "id": name, "prev": prev, "payee": payee, "request": request} | fields
+
+
+def two_terms(*statements):
+    """Ann was the only witness, and has handed over to four."""
+    first = {"id": "list", "prev": None, "forced": False, "witnesses": ["ann"]}
+    second = {"id": "second", "prev": "list", "forced": False, "witnesses": ["ann", "b", "c", "d"]}
+    grant = {"type": "admission", "id": "grant", "steward": "ann", "prev": None, "member": "ann", "grant": 100}
+    return {
+        "fee": 0,
+        "members": {"steward": "ann", "witnesses": second["witnesses"], "max_grant": 100, "pinned": []},
+        "terms": [first, second],
+        "statements": [{"type": "member-list"} | first, {"type": "term", "needs": ["list"]} | second, grant, *statements],
+    }
+
+
+def sign_off(*ids):
+    return {"type": "sign-off", "id": "off", "witness": "ann", "term": "second", "whole": True, "ids": ids}
+
+
+def vote(witness, named):
+    return {"type": "testimony", "id": f"{witness} {named}", "witness": witness, "term": "second", "ids": [named]}
+
+
+def test_a_former_quorum_wins_a_slot_but_only_the_present_one_makes_it_firm():
+    rivals = payment("old", None, "b"), payment("new", None, "c"), vote("b", "new"), vote("c", "new")
+    history = two_terms(*rivals, sign_off("old"))
+    assert ledger.compute(history)["balances"] == {"ann": 70, "b": 30}
+    assert ledger.compute(history, firm=True)["balances"] == {"ann": 100}
+    history["statements"].append(vote("d", "new"))
+    assert ledger.compute(history, firm=True)["balances"] == {"ann": 70, "c": 30}
+
+
+@pytest.mark.parametrize(("ids", "found"), [((), []), (("withheld",), ["terms: second lacks its sign-offs"])])
+def test_a_term_needs_sign_offs_with_all_that_they_name(ids, found):
+    history = two_terms(sign_off(*ids))
+    history |= {"ledger": ledger.compute(history), "firm": ledger.compute(history, firm=True)}
+    assert ledger.differences(history) == found
+
+
+def test_a_witnessed_admission_is_not_capped_and_is_firm_only_with_a_quorum():
+    fields = {"id": "late", "steward": "ann", "prev": None, "member": "eve", "grant": 500, "witnessed": True}
+    history = two_terms(sign_off(), {"type": "admission"} | fields, vote("b", "late"), vote("c", "late"))
+    assert ledger.compute(history)["grants"] == 600
+    assert ledger.compute(history, firm=True)["grants"] == 100
+    history["statements"].append(vote("d", "late"))
+    assert ledger.compute(history, firm=True)["grants"] == 600
+
+
+def test_an_id_is_paid_once():
+    history = two_terms(payment("1", None, "b", "invoice"), payment("2", "1", "c", "invoice"), payment("3", "2", "d"))
+    assert ledger.compute(history)["balances"] == {"ann": 40, "b": 30, "d": 30}

@@ -2,12 +2,14 @@
 
     omerta node history --json | python3 -m omerta.ledger
 
-It follows the five rules of docs/money.md and shares no code with the node. Signatures are taken as verified.
+It follows the five rules of docs/money.md and shares no code with the node. Signatures are taken as verified,
+and so is the choice among terms that have begun, since that depends on whom the owner follows.
 The exit status is 0 if both ledgers agree, 1 if one differs, and 3 if the input cannot be read.
 This file needs only the standard library, so a copy of it runs too.
 """
 
 import argparse
+import itertools
 import json
 import math
 import sys
@@ -23,6 +25,10 @@ Json = Mapping[str, Any]
 Slot = tuple[str, str, str | None]  # "next" or "outcome", the account, and the previous entry or the lock
 
 _SHOWN_MAX = 20
+_TYPES = {
+    *("entry", "outcome", "testimony", "admission", "addition", "removal", "key-change", "seal"),
+    *("member-list", "term", "sign-off", "opening", "follow"),
+}
 
 
 @dataclass(frozen=True)
@@ -34,9 +40,77 @@ class _Item:
     pays: int
 
 
+class _Witnesses:
+    """Who has testified for what, and in which term. An export of release 0.5 has only the first term."""
+
+    def __init__(self, history: Json) -> None:
+        statements = {s["id"]: s for s in history["statements"] if _is_known(s)}
+        self.terms = history.get("terms") or [{"prev": None, "witnesses": history["members"]["witnesses"]}]
+        self._votes: defaultdict[str, set[tuple[str, str | None]]] = defaultdict(set)
+        self._signed_off: defaultdict[str, set[str]] = defaultdict(set)
+        for s in _complete(statements):
+            term = s.get("term")
+            if s["type"] == "sign-off":
+                self._signed_off[s["term"]].update([s["witness"]] if s["whole"] else [])
+                left = statements[statements[s["term"]]["prev"]]
+                term = left["id"] if left["type"] == "term" else None
+            for named in s["ids"] if s["type"] in ("testimony", "sign-off") else ():
+                self._votes[named].add((s["witness"], term))
+
+    def unbegun(self) -> list[Json]:
+        return [
+            term
+            for before, term in itertools.pairwise(self.terms)
+            if not term["forced"] and not _is_quorum(before, self._signed_off[term["id"]])
+        ]
+
+    def last_quorum(self, statement: str) -> int:
+        """The place of the last term that has decided for it, or -1."""
+        votes = self._votes.get(statement, set())
+        for place, term in reversed(list(enumerate(self.terms))):
+            name = term["id"] if term["prev"] else None
+            if _is_quorum(term, {witness for witness, named in votes if named == name}):
+                return place
+        return -1
+
+    def supporters(self, statement: str) -> int:
+        """The present witnesses that have testified for it as a witness of any term on the path."""
+        seats = {(each, term["id"] if term["prev"] else None) for term in self.terms for each in term["witnesses"]}
+        voters = {witness for witness, _ in self._votes.get(statement, set()) & seats}
+        return len(voters.intersection(self.terms[-1]["witnesses"]))
+
+
+def _is_known(statement: Json) -> bool:
+    if statement["type"] not in _TYPES:
+        raise ValueError(f"statements of the type {statement['type']!r} need a newer checker")
+    return True
+
+
+def _is_quorum(term: Json, signers: set[str]) -> bool:
+    return 3 * len(signers.intersection(term["witnesses"])) > 2 * len(term["witnesses"])
+
+
+def _complete(statements: Mapping[str, Json]) -> Iterator[Json]:
+    """A statement of office counts only with all that it needs."""
+    lacking = {
+        s["id"]: {*s.get("needs", ()), *(s["ids"] if s["type"] == "sign-off" else ())} for s in statements.values()
+    }
+    needed_by = defaultdict(list)
+    for waiting, needs in lacking.items():
+        for need in needs:
+            needed_by[need].append(waiting)
+    ready = [each for each, needs in lacking.items() if not needs]
+    while ready:
+        yield statements[done := ready.pop()]
+        for waiting in needed_by[done]:
+            lacking[waiting].remove(done)
+            if not lacking[waiting]:
+                ready.append(waiting)
+
+
 def differences(history: Json) -> list[str]:
     """Where the node's ledger and firm ledger differ from those that its statements give."""
-    found = []
+    found = [f"terms: {term['id']} lacks its sign-offs" for term in _Witnesses(history).unbegun()]
     for name in ("ledger", "firm"):
         claimed = history[name]
         for key, right in compute(history, firm=name == "firm").items():
@@ -56,8 +130,17 @@ def compute(history: Json, *, firm: bool = False) -> dict[str, Any]:
     """The ledger or the firm ledger, in the form of the key `ledger`. Amounts are micro-credits."""
     base = history.get("base") or {"accounts": [], "locks": []}
     acts = list(_acts_in_force(history))
-    winners = _winners(history, acts, firm)
-    funds = _created(history, base, acts)
+    witnesses = _Witnesses(history)
+    sealed: dict[str, int] = {}
+    for seniority, act in acts:
+        for named in act["ids"] if act["type"] == "seal" else ():
+            sealed.setdefault(named, seniority)
+
+    def counts(s: Json) -> bool:
+        return not firm or s["id"] in sealed or witnesses.last_quorum(s["id"]) == len(witnesses.terms) - 1
+
+    winners = {slot: s for slot, s in _winners(history, witnesses, sealed).items() if counts(s)}
+    funds = _created(history, base, [act for _, act in acts if not act.get("witnessed") or counts(act)])
     grants = sum(funds.values())
 
     # An open lock of the base burns no fee and never waits. It pays only what its outcome adds.
@@ -91,7 +174,8 @@ def _acts_in_force(history: Json) -> Iterator[tuple[int, Json]]:
     acts = {
         s["id"]: s
         for s in history["statements"]
-        if s["type"] in ("admission", "seal") or (s["type"] == "addition" and history.get("base") and s["total"] >= 0)
+        if s["type"] in ("admission", "removal", "key-change", "seal")
+        or (s["type"] == "addition" and history.get("base") and s["total"] >= 0)
     }
     for seniority, head in enumerate(members["pinned"]):
         act, seen = acts.get(head), set()
@@ -102,13 +186,14 @@ def _acts_in_force(history: Json) -> Iterator[tuple[int, Json]]:
     yield from ((len(members["pinned"]), act) for act in acts.values() if act["steward"] == members["steward"])
 
 
-def _created(history: Json, base: Json, acts: list[tuple[int, Json]]) -> defaultdict[str, int]:
+def _created(history: Json, base: Json, acts: list[Json]) -> defaultdict[str, int]:
     """Rule 1: what admissions, the base and additions create for each account."""
     funds: defaultdict[str, int] = defaultdict(int)
     added: defaultdict[str, int] = defaultdict(int)
-    for _, act in acts:
+    for act in acts:
         if act["type"] == "admission":
-            funds[act["member"]] = max(funds[act["member"]], min(act["grant"], history["members"]["max_grant"]))
+            grant = act["grant"] if act.get("witnessed") else min(act["grant"], history["members"]["max_grant"])
+            funds[act["member"]] = max(funds[act["member"]], grant)
         elif act["type"] == "addition":
             added[act["member"]] = max(added[act["member"]], act["total"])
     for opening in base["accounts"]:
@@ -129,36 +214,24 @@ def _is_valid(entry: Json) -> bool:
     )
 
 
-def _winners(history: Json, acts: list[tuple[int, Json]], firm: bool) -> dict[Slot, Json]:
-    """Rule 3. The firm ledger has only winners with a seal, or with the testimony of over two thirds."""
-    witnesses = set(history["members"]["witnesses"])
+def _winners(history: Json, witnesses: _Witnesses, sealed: Mapping[str, int]) -> dict[Slot, Json]:
+    """Rule 3: a seal wins, then the latest quorum, then most of the present witnesses."""
     slots: defaultdict[Slot, list[Json]] = defaultdict(list)
-    votes: defaultdict[str, set[str]] = defaultdict(set)
     for s in history["statements"]:
-        if s["type"] == "testimony":
-            for named in s["ids"] if s["witness"] in witnesses else ():
-                votes[named].add(s["witness"])
-        elif s["type"] == "entry":
-            if _is_valid(s):
-                slots["next", s["account"], s["prev"]].append(s)
+        if s["type"] == "entry" and _is_valid(s):
+            slots["next", s["account"], s["prev"]].append(s)
         elif s["type"] == "outcome":
             lock = s["lock"]
             if lock["kind"] == "lock" and _is_valid(lock) and 0 <= s["total"] <= lock["amount"]:
                 slots["outcome", lock["account"], lock["id"]].append(s)
-        elif s["type"] not in ("admission", "addition", "seal"):
-            raise ValueError(f"statements of the type {s['type']!r} need a newer checker")
-    sealed: dict[str, int] = {}
-    for seniority, act in acts:
-        for named in act["ids"] if act["type"] == "seal" else ():
-            sealed.setdefault(named, seniority)
 
-    def rank(s: Json) -> tuple[float, int, int, str]:
-        testimonies = 0 if s["id"] in sealed else len(votes[s["id"]])
-        return sealed.get(s["id"], math.inf), -testimonies, -s.get("total", 0), s["id"]
+    def rank(s: Json) -> tuple[float, int, int, int, str]:
+        tie = -s.get("total", 0), s["id"]
+        if s["id"] in sealed:
+            return sealed[s["id"]], 0, 0, *tie
+        return math.inf, -witnesses.last_quorum(s["id"]), -witnesses.supporters(s["id"]), *tie
 
-    needed = 2 * len(witnesses) // 3 + 1 if firm else 0
-    best = {slot: min(rivals, key=rank) for slot, rivals in slots.items()}
-    return {slot: s for slot, s in best.items() if s["id"] in sealed or len(votes[s["id"]]) >= needed}
+    return {slot: min(rivals, key=rank) for slot, rivals in slots.items()}
 
 
 def _chain(account: str, winners: Mapping[Slot, Json]) -> Iterator[Json]:
@@ -173,6 +246,7 @@ def _items(chain: list[Json], winners: Mapping[Slot, Json], base: Json, fee: int
     """Rule 4: what each entry of a winning chain costs and pays."""
     account = chain[0]["account"]
     placed = {lock["id"] for lock in base["locks"]}
+    requests: set[str] = set()  # the owner's ids that the chain has paid
     closed: dict[str, tuple[Json, int]] = {}  # each lock with an outcome, and what it has paid so far
     for lock in base["locks"]:
         if outcome := winners.get(("outcome", account, lock["id"])):
@@ -180,7 +254,7 @@ def _items(chain: list[Json], winners: Mapping[Slot, Json], base: Json, fee: int
     for link in chain:
         entry = link["repeats"] or link
         payee, cost, pays = entry["payee"], 0, 0
-        if entry["id"] in placed:
+        if entry["id"] in placed or entry.get("request") in requests:
             pass
         elif entry["kind"] == "pay":
             cost = pays = entry["amount"]
@@ -195,6 +269,7 @@ def _items(chain: list[Json], winners: Mapping[Slot, Json], base: Json, fee: int
             cost = pays = max(0, min(entry["amount"], lock["amount"]) - so_far)
             closed[entry["lock"]] = lock, so_far + pays
         placed.add(entry["id"])
+        requests.update([entry["request"]] if entry.get("request") else [])
         yield _Item(payee, cost + fee, pays)
 
 

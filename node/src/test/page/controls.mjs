@@ -309,7 +309,7 @@ await tell([ann, bob], async () => {
     await go(bobPage, 'Home');
     await sees(bobPage, 'You were expelled');
     await look(bobPage, 'home-expelled');
-    assert.doesNotMatch(await bobPage.locator('#overview').textContent() ?? '', /abandon-lost-heads|not admitted/);
+    assert.doesNotMatch(await bobPage.locator('#overview').textContent() ?? '', /--force|not admitted/);
     await go(bobPage, 'Members');
     await bobPage.locator('#member-lists .card', {hasText: 'You were expelled'}).getByText('bob').waitFor();
     assert.doesNotMatch(await bobPage.locator('#member-lists').innerText(), /Waiting/);

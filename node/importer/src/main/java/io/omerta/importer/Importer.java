@@ -32,7 +32,7 @@ public final class Importer {
         ledger.finish();
         OldSessions sessions = new OldSessions(self, first, terms, journal.sessions());
         Chain chain = sessions.chain();
-        Membership members = journal.membership(self);
+        Membership members = journal.membership();
         this.reserve = new Reserve(ledger.reader(), chain.heldFrom(0));
         this.statements = new Statements(ledger, chain);
         PastPayments payments = new PastPayments(ledger, statements, chain);

@@ -1,13 +1,8 @@
 package io.omerta.importer;
 
 import io.omerta.protocol.host.LazyEntries;
-import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.members.MemberEffects;
-import io.omerta.protocol.members.MemberNode;
+import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,12 +81,8 @@ record JournalParts(Part sessions, Part ledger, Part members) {
         return "entry " + (place + 1) + " of " + journal.size();
     }
 
-    Membership membership(NodeIdentity self) {
-        MemberNode node = new MemberNode(self);
-        return members.read(entries -> {
-            node.start(entries, new Unheard());
-            return node.membership();
-        });
+    Membership membership() {
+        return members.read(entries -> KeptList.read(entries).membership());
     }
 
     /** A journal with the last member list, and with other sessions. */
@@ -104,22 +95,5 @@ record JournalParts(Part sessions, Part ledger, Part members) {
         otherSessions.forEach(entry -> entries.add(
                 ByteBuffer.allocate(1 + entry.length).put(SESSIONS).put(entry).array()));
         return List.copyOf(entries);
-    }
-
-    private static final class Unheard implements MemberEffects {
-        @Override
-        public void send(PeerId to, Parcel payload) {}
-
-        @Override
-        public void store(Parcel entry) {}
-
-        @Override
-        public void record(Struct body) {}
-
-        @Override
-        public void changed(Membership membership) {}
-
-        @Override
-        public void refused(String why) {}
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -96,7 +97,7 @@ class DrawnMigrationsTest {
             Reader reader = new Reader(base.network(old.hasher), old.hasher, identity.verifier());
             this.ledger = LedgerSetup.of(reader, new HeapStore(), base.steward(), CREDIT)
                     .open(identity, MoneyObserver.none());
-            ledger.start(1_000 * base.takenSeconds());
+            ledger.start(KeptList.NONE, 1_000 * base.takenSeconds());
             see(
                     "pruned later lock",
                     carried.deals().stream()

@@ -45,7 +45,7 @@ public final class FuzzCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             converter = Seed.class,
-            description = "Seed of the first history; the others follow. Odd seeds have attackers (default: 0).")
+            description = "Seed of the first history; the others follow. Three in four have attackers (default: 0).")
     private long seed;
 
     @Option(

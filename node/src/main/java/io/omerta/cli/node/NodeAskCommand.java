@@ -78,9 +78,9 @@ final class NodeAskCommand implements Callable<Integer> {
                     .build());
         }
         if (question == NodeQuestion.REKEY) {
-            spec.addOption(CommandLine.Model.OptionSpec.builder("--abandon-lost-heads")
+            spec.addOption(CommandLine.Model.OptionSpec.builder("--force")
                     .description(
-                            "Give up the lost steward's admissions and seals that no member has. The command says when this is needed.")
+                            "Become the steward without the sign-offs of the witnesses. This can undo firm payments; the command says when it is needed.")
                     .build());
         }
         return commandLine;
@@ -101,6 +101,11 @@ final class NodeAskCommand implements Callable<Integer> {
         Request request = request();
         if (question == NodeQuestion.STOP) {
             StopNotice.lines(node.folder()).forEach((json ? terminal.err() : terminal.out())::println);
+        }
+        if (request instanceof NodeRequests.Rekey rekey
+                && rekey.force()
+                && rekey.key().isEmpty()) {
+            ForceWarning.show(node.folder(), true, terminal);
         }
         JsonNode answer = answer(node.folder(), request);
         if (answer.has("machines_ended")) {
@@ -142,9 +147,7 @@ final class NodeAskCommand implements Callable<Integer> {
             case CONNECT -> new NodeRequests.Connect(argument);
             case NAME -> new NodeRequests.Name(argument);
             case HANDOVER -> new NodeRequests.Handover(argument);
-            case REKEY ->
-                new NodeRequests.Rekey(
-                        InviteArgument.text(List.of(argument), terminal), has.test("--abandon-lost-heads"));
+            case REKEY -> new NodeRequests.Rekey(InviteArgument.text(List.of(argument), terminal), has.test("--force"));
             case RELOAD -> new NodeRequests.Reload();
             case STOP -> new NodeRequests.Stop();
         };

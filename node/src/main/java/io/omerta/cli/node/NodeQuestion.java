@@ -25,11 +25,11 @@ enum NodeQuestion {
             "the member's public HOST or HOST:PORT"),
     NAME("Give a peer a name to use in other commands.", "peer", "PEER=NAME; PEER= takes the name away"),
     HANDOVER(
-            "Make another member the steward, which signs the member list. Only that member can hand it back.",
+            "Make another member the steward. The witnesses sign off first, and only that member can hand it back.",
             "peer",
             "id or name of a listed, connected member"),
     REKEY(
-            "Rotate the network's key by hand, to replace a lost steward. The node that creates it becomes the steward. Members that do not get the new key are excluded.",
+            "Replace a lost steward. Without an argument this node asks to be appointed, under a new network key. With its invite, a member follows it.",
             "key",
             "nothing for a new key, an invite that has it (- reads it from standard input), or \"done\" to forget the former one"),
     RELOAD("Reload the configuration of a running node.", "", ""),

@@ -3,8 +3,6 @@ package io.omerta.cli.node;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.api.LedgerRequests;
-import io.omerta.node.api.Request;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.rent.provider.OfferPause;
@@ -18,11 +16,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes a node of a copy of it. */
 @Command(
@@ -32,15 +27,11 @@ import picocli.CommandLine.Spec;
 final class NodeRestoreCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(
             index = "0",
-            arity = "0..1",
             paramLabel = "BACKUP",
             description = "What \"omerta node backup\" has written, or a folder with identity.key and network.key.")
-    private @Nullable Path from;
+    private Path from;
 
     @Mixin
     private NodeIdentityOptions node;
@@ -61,24 +52,13 @@ final class NodeRestoreCommand implements Callable<Integer> {
                     "An invite from a member, or - to read it from standard input. It supplies addresses and the network's terms.")
     private @Nullable String invite;
 
-    @Option(
-            names = "--confirm",
-            description =
-                    "End a running, restored node's wait for peers that have not answered. Only a steward or witness waits.")
-    private boolean confirms;
-
     NodeRestoreCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
-        if (confirms) {
-            return confirm();
-        }
-        if (from == null) {
-            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'BACKUP'");
-        }
+
         List<BootstrapPeer> members =
                 ask.stream().map(NodeRestoreCommand::member).toList();
         NodeBackup.restore(
@@ -93,16 +73,6 @@ final class NodeRestoreCommand implements Callable<Integer> {
             terminal.out().println("offer: paused, as in the backup, until \"omerta node resume\"");
         }
         terminal.out().println("start it only if the original does not run any more");
-        return CliExit.HELD.code();
-    }
-
-    private int confirm() {
-        if (from != null || invite != null || sealFile != null || !ask.isEmpty()) {
-            throw new InvalidInputException(
-                    "--confirm is a later step: restore without it, start the node, and read what \"omerta node status\" says about the risk");
-        }
-        Request request = new LedgerRequests.Restore(true);
-        NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), false, terminal);
         return CliExit.HELD.code();
     }
 

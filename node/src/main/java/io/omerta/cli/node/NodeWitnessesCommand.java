@@ -40,10 +40,10 @@ final class NodeWitnessesCommand implements Callable<Integer> {
     private boolean replaces;
 
     @Option(
-            names = "--abandon-lost-heads",
+            names = "--force",
             description =
-                    "Give up admissions and seals that the member list names and no member has. \"omerta node status\" says when this is needed.")
-    private boolean abandons;
+                    "Do without the sign-offs of the present witnesses. This can undo firm payments; \"omerta node status\" says when it is needed.")
+    private boolean forces;
 
     @Mixin
     private NodeFolderOptions node;
@@ -60,7 +60,10 @@ final class NodeWitnessesCommand implements Callable<Integer> {
         if (replaces && peers.isEmpty()) {
             throw new InvalidInputException("--replace needs the witnesses to remove, as in --replace laptop");
         }
-        Request request = new LedgerRequests.Witnesses(peers, replaces, abandons);
+        if (forces) {
+            ForceWarning.show(node.folder(), false, terminal);
+        }
+        Request request = new LedgerRequests.Witnesses(peers, replaces, forces);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();
     }

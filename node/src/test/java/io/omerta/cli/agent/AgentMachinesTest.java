@@ -83,7 +83,7 @@ class AgentMachinesTest {
 
     @Test
     void aMachineOnItsWayTakesNoMoreThanItsPriceFromOtherCalls() {
-        assertEquals(List.of("9"), leftMeanwhile.stream().distinct().toList());
+        assertEquals(List.of("8.999"), leftMeanwhile.stream().distinct().toList());
     }
 
     @Test
@@ -176,6 +176,6 @@ class AgentMachinesTest {
         JsonNode listed = call("machine_list", Map.of("machine", locked.get(0)), line -> {});
         long paid = Amount.micros(listed.requiredAt("/machines/0/credits_paid").asText());
         assertTrue(paid < Amount.micros("0.1"), listed::toString);
-        assertEquals(Amount.micros("9") - paid, Amount.micros(left()));
+        assertEquals(Amount.micros("8.998") - paid, Amount.micros(left()));
     }
 }

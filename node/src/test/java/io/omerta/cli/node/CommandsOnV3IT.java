@@ -267,7 +267,7 @@ class CommandsOnV3IT {
     private void changeTheWitnesses() throws Exception {
         run("bob", "witnesses", network.key("lab")).refused("only the steward");
         run("ann", "witnesses", "--replace", network.key("ann")).refused("always a witness");
-        assertTrue(run("ann", "witnesses", "--abandon-lost-heads").field("note").contains("no head is lost"));
+        run("ann", "witnesses", "--force").refused("--force is not needed");
         assertTrue(json("ann", "witnesses").path("unsealed_slots").asInt() > 0);
 
         JsonNode alone = json("ann", "witnesses", "--replace", "eve");
@@ -339,7 +339,7 @@ class CommandsOnV3IT {
                         "--data",
                         network.folder("eve").root().toString()));
         called.add("start");
-        run("eve", "restore", "--confirm").succeeded();
+
         assertEquals(free, network.credits("eve", "free"));
     }
 
@@ -355,7 +355,7 @@ class CommandsOnV3IT {
         network.await(
                 "bob is the steward",
                 () -> json("bob", "status").path("steward").asText().equals("this node"));
-        run("lab", "rekey").succeeded();
+        run("lab", "rekey", "--force").succeeded();
         run("fresh", "init").succeeded();
     }
 

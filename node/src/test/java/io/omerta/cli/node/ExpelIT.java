@@ -59,8 +59,9 @@ class ExpelIT {
     }
 
     private void await(String node, String field, String text) throws InterruptedException {
-        network.await(node + " has in " + field + ": " + text, () -> status(node, field)
-                .contains(text));
+        network.await(
+                node + " has in " + field + ": " + text,
+                () -> status(node, field).contains(text));
     }
 
     private void awaitKeyOf(String steward, String... nodes) throws InterruptedException {
@@ -86,10 +87,12 @@ class ExpelIT {
         Hash session = SessionRental.begin(network.running(consumer), network.id(provider))
                 .session();
         SessionKey metering = new SessionKey(ShippedTransactions.METERING.id(), session, "Consumer");
-        network.await("the VM runs", () -> peer.book()
-                .machine(metering)
-                .filter(machine -> machine.state().name().equals("METERED"))
-                .isPresent());
+        network.await(
+                "the VM runs",
+                () -> peer.book()
+                        .machine(metering)
+                        .filter(machine -> machine.state().name().equals("METERED"))
+                        .isPresent());
     }
 
     /** The names of a node's files that contain a key, in any usual encoding. */
@@ -149,8 +152,9 @@ class ExpelIT {
         network.start("lap");
         awaitKeyOf("bob", "lap");
         network.awaitSteward("bob", "lap");
-        assertEquals(List.of(network.id("bob")), network.read("lap", history -> history.members()
-                .witnesses()));
+        assertEquals(
+                List.of(network.id("bob")),
+                network.read("lap", history -> history.members().witnesses()));
         network.stop("lap");
         Files.move(network.folder("lap").root(), temporary.resolve("lost"));
         network.run("lap", "restore", backup).succeeded();
@@ -160,42 +164,64 @@ class ExpelIT {
         assertTrue(status("lap", "steward").startsWith(network.shortId("bob")));
 
         network.join("new", "bob");
-        network.passUntil("the newcomer trusts those that stay", () -> Set.copyOf(
-                        network.ask("new", "wallet").path("trust").findValuesAsText("peer"))
-                .equals(Set.of(network.shortId("bob"), network.shortId("lap"))));
+        network.passUntil(
+                "the newcomer trusts those that stay",
+                () -> Set.copyOf(network.ask("new", "wallet").path("trust").findValuesAsText("peer"))
+                        .equals(Set.of(network.shortId("bob"), network.shortId("lap"))));
     }
 
     @Test
-    void aLaptopWithAFormerStewardsFalseListWarnsAndReturnsWithAnInvite() throws Exception {
-        found("bob", "lap");
-        network.stop("lap");
+    void aLaptopThatAFormerStewardHasMisledLearnsOfTheHandoverFromThoseThatItTurnsAway() throws Exception {
+        handOverAndForgetIt();
+        network.run("ann", "expel", network.key("bob")).succeeded();
+        awaitKeyOf("ann", "lap");
         network.stop("ann");
+
+        network.start("bob");
+
+        network.awaitSteward("bob", "lap");
+        awaitKeyOf("bob", "lap");
+        network.awaitNoWarning("lap", "bob");
+    }
+
+    @Test
+    void aLaptopWithAFormerStewardsSecondHandoverWarnsAndReturnsWithAnInvite() throws Exception {
+        handOverAndForgetIt();
+        network.join("twin", "ann");
+        network.run("ann", "admit", "--no-grant", network.key("twin")).succeeded();
+        network.run("ann", "handover", network.key("twin")).succeeded();
+        network.awaitSteward("twin", "twin", "lap");
+        network.run("twin", "expel", network.key("bob")).succeeded();
+        awaitKeyOf("twin", "lap");
+        network.stopAll("ann", "twin");
+
+        network.launch("bob");
+        network.awaitWarning("bob", "another term, whose steward is " + network.shortId("twin"));
+        WayOut.of(network, "lap", "another term, whose steward is " + network.shortId("bob"))
+                .followWith(network.invite("bob"));
+
+        await("lap", "steward", network.shortId("bob"));
+        network.awaitSteward("bob", "lap");
+        WayOut.of(network, "lap", "If it was a thief's").follow();
+        network.awaitNoWarning("lap", "bob");
+    }
+
+    /** Ann hands over to Bob while the laptop is off, and then acts before it as the only witness of an earlier backup. */
+    private void handOverAndForgetIt() throws Exception {
+        found("bob", "lap");
+        network.stopAll("lap", "ann");
         String beforeHandover = temporary.resolve("backup").toString();
         network.run("ann", "backup", beforeHandover).succeeded();
         network.start("ann");
         network.passUntil(
                 "the steward hands over",
                 () -> network.run("ann", "handover", network.key("bob")).status() == 0);
-        await("bob", "steward", "this node");
-        network.stop("ann");
+        network.awaitSteward("bob", "bob");
         network.stop("bob");
-        Files.move(network.folder("ann").root(), temporary.resolve("honest"));
+        network.loseDisk("ann");
         network.run("ann", "restore", beforeHandover).succeeded();
-        network.start("lap");
-        network.start("ann");
-        network.run("ann", "restore", "--confirm").succeeded();
-        network.run("ann", "expel", network.key("bob")).succeeded();
-        awaitKeyOf("ann", "lap");
-        network.stop("ann");
-
-        network.launch("bob");
-        await("lap", "warnings", "a former steward has signed conflicting lists");
-        await("bob", "warnings", "a former steward has signed conflicting lists");
-
-        network.run("lap", "rekey", network.invite("bob")).succeeded();
-        await("lap", "steward", network.shortId("bob"));
-        network.await("both warnings end", () -> !(network.warnings("lap") + network.warnings("bob"))
-                .contains("conflicting"));
+        network.startAll("lap", "ann");
+        WayOut.of(network, "ann", "until it has heard from").follow();
     }
 
     @Test

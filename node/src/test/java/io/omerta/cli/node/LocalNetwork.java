@@ -188,6 +188,62 @@ final class LocalNetwork implements AutoCloseable {
         return ask(name, "status").path("warnings").toString();
     }
 
+    /** Returns the first warning or note with some words. */
+    String awaitWarning(String name, String phrase) throws InterruptedException {
+        List<String> found = new ArrayList<>();
+        await(name + " warns: " + phrase, () -> {
+            JsonNode status = ask(name, "status");
+            Stream.of("warnings", "notes")
+                    .flatMap(key -> status.path(key).valueStream())
+                    .map(JsonNode::asText)
+                    .filter(text -> text.contains(phrase))
+                    .forEach(found::add);
+            return !found.isEmpty();
+        });
+        return found.getFirst();
+    }
+
+    void awaitNoWarning(String... at) throws InterruptedException {
+        for (String name : at) {
+            await(name + " has no warning", () -> warnings(name).equals("[]"));
+        }
+    }
+
+    /** Of a running node. */
+    String nameOf(String shortId) {
+        return names().stream()
+                .filter(name -> shortId(name).equals(shortId))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Stops a node, and takes its folder away. Returns where that is now. */
+    Path loseDisk(String name) throws IOException {
+        stop(name);
+        return Files.move(
+                folder(name).root(), Files.createTempDirectory(root, "lost").resolve(name));
+    }
+
+    /** Stops a node, and copies its folder. A node that goes back to the copy does not know that. */
+    Path snapshot(String name) throws Exception {
+        stop(name);
+        Path copy = Files.createTempDirectory(root, "snapshot").resolve(name);
+        ClientTools.run(root, "cp", "-a", folder(name).root(), copy);
+        // As on a disk that is put back as a whole: the key is the same file, and the mark that names it is no copy.
+        Files.delete(copy.resolve("identity.key"));
+        Files.createLink(copy.resolve("identity.key"), folder(name).root().resolve("identity.key"));
+        String mark = Files.readString(copy.resolve("origin"));
+        Files.delete(copy.resolve("origin"));
+        Files.writeString(copy.resolve("origin"), mark);
+        return copy;
+    }
+
+    /** Leaves the node stopped. */
+    void rollBack(String name, Path snapshot) throws IOException {
+        loseDisk(name);
+        Files.move(snapshot, folder(name).root());
+    }
+
     void configure(String name, String machines) throws IOException {
         Files.writeString(
                 folder(name).config(),
@@ -322,7 +378,7 @@ final class LocalNetwork implements AutoCloseable {
                 config, Files.readString(config).replaceAll("bootstrap: .*\n", "") + "bootstrap: " + others + "\n");
     }
 
-    private List<String> names() {
+    List<String> names() {
         return Stream.concat(nodes.keySet().stream(), processes.keySet().stream())
                 .toList();
     }
@@ -333,6 +389,16 @@ final class LocalNetwork implements AutoCloseable {
                 () -> names().stream()
                         .allMatch(each ->
                                 ask(each, "status").path("peers_connected").asInt(-1) >= names().size() - 1));
+    }
+
+    void startAll(String... names) throws IOException, InterruptedException {
+        for (String name : names) {
+            start(name);
+        }
+    }
+
+    void stopAll(String... names) {
+        Stream.of(names).forEach(this::stop);
     }
 
     void stop(String name) {
@@ -389,6 +455,11 @@ final class LocalNetwork implements AutoCloseable {
         clock.skip(Duration.ofNanos(day - clock.wallNanos() % day).plusSeconds(1));
     }
 
+    /** As if all computers were suspended. */
+    void skip(Duration time) {
+        clock.skip(time);
+    }
+
     /** Waits while the clock runs some hundred times as fast. */
     void passUntil(String what, BooleanSupplier condition) throws InterruptedException {
         await(what, condition, STEP);
@@ -406,7 +477,7 @@ final class LocalNetwork implements AutoCloseable {
                     System.nanoTime() - until < 0,
                     () -> "this did not happen: " + what
                             + names().stream()
-                                    .map(name -> "\n" + name + ": " + ask(name, "wallet"))
+                                    .map(name -> "\n" + name + ": " + ask(name, "wallet") + "\n" + ask(name, "status"))
                                     .toList());
             pass(skipped);
             // On a busy computer, frequent questions would take the time that the nodes need.

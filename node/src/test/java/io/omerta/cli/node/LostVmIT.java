@@ -21,6 +21,7 @@ import io.omerta.node.rent.consumer.RentingSteps;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.Uplink;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.rental.LockFees;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,8 +57,7 @@ class LostVmIT {
     private static final long LIMIT_MICROS = 20 * Credits.MICROS;
     private static final long HOUR_MICROS = 6 * Credits.MICROS;
     private static final double SECONDS_MAX = 45;
-    private static final String PYTHON =
-            """
+    private static final String PYTHON = """
             import omerta, sys
             try:
                 omerta.Node(sys.argv[1]).vm(sys.argv[2]).run("touch /tmp/in/python; sleep 9000", timeout=3000)
@@ -207,8 +207,10 @@ class LostVmIT {
                     () -> DeskClient.ask(
                             socket,
                             new VmRequests.Download(id, "/proc/kmsg", "" + folder.resolve("kmsg-" + id), 1 << 20)));
-            exits("machine exec", () -> network.exec("ann", id, "touch /tmp/in/exec; sleep 9000")
-                    .waitFor());
+            exits(
+                    "machine exec",
+                    () -> network.exec("ann", id, "touch /tmp/in/exec; sleep 9000")
+                            .waitFor());
             ProcessBuilder python = new ProcessBuilder(
                             "python3",
                             "-B",
@@ -220,7 +222,8 @@ class LostVmIT {
             python.environment().put("PYTHONPATH", "" + ClientTools.PYTHON_SOURCE.resolve("src"));
             exits("Python run", () -> python.start().waitFor());
             network.await(
-                    "all calls have reached the VM", () -> inVm("echo $(ls /tmp/in; ps | grep -c ' cat /proc/[k]msg$')")
+                    "all calls have reached the VM",
+                    () -> inVm("echo $(ls /tmp/in; ps | grep -c ' cat /proc/[k]msg$')")
                             .equals("exec java mcp python 1"));
         }
 
@@ -258,8 +261,9 @@ class LostVmIT {
             lost("MCP kill", () -> tool("machine_kill", Map.of("handle", handle)));
             lost("MCP read", () -> tool("machine_read_file", Map.of("machine", id, "path", "/init")));
             lost("MCP write", () -> tool("machine_write_file", Map.of("machine", id, "path", "a", "text", "b")));
-            exits("machine copy", () -> network.machine("ann", "copy", file, id + ":/tmp")
-                    .status());
+            exits(
+                    "machine copy",
+                    () -> network.machine("ann", "copy", file, id + ":/tmp").status());
         }
 
         void assertCallsEnd() throws Exception {
@@ -286,7 +290,7 @@ class LostVmIT {
             victim.beginCalls();
             network.await("the cost so far is shown", () -> paidMicros(victim.id) > 0);
         }
-        assertEquals(LIMIT_MICROS - victims.size() * HOUR_MICROS, leftMicros());
+        assertEquals(LIMIT_MICROS - victims.size() * (HOUR_MICROS + LockFees.MICROS), leftMicros());
 
         for (Victim victim : victims) {
             victim.fail();
@@ -313,6 +317,6 @@ class LostVmIT {
                 victims.stream().mapToLong(each -> paidMicros(each.id)).sum();
         System.out.println("paid " + Amount.text(paidMicros));
         assertTrue(paidMicros < HOUR_MICROS);
-        assertEquals(LIMIT_MICROS - paidMicros, leftMicros());
+        assertEquals(LIMIT_MICROS - paidMicros - victims.size() * LockFees.MICROS, leftMicros());
     }
 }

@@ -3,7 +3,6 @@ package io.omerta.cli.node;
 import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,7 +87,7 @@ class MembersIT {
         network.start("ann");
         network.run("ann", "admit", "bob", "nobody").refused("no peer \"nobody\"");
         assertTrue(
-                network.run("ann", "admit", "bob", "lab").field("member list").startsWith("number 2 with "));
+                network.run("ann", "admit", "bob", "lab").field("member list").startsWith("number 3 with "));
         awaitListed("bob", true);
         awaitListed("lab", true);
         network.awaitBalance("bob", GRANT_MICROS + 5_000_000, "bob", "lab");
@@ -102,39 +101,37 @@ class MembersIT {
         assertEquals("[]", network.warnings("bob"));
 
         join("guest", "guest", "lab");
-        network.passUntil("the list reaches an unlisted newcomer", () -> network.ask("guest", "members")
-                .findValuesAsText("listed")
-                .equals(List.of("false", "true", "true", "true", "false")));
+        network.passUntil(
+                "the list reaches an unlisted newcomer",
+                () -> network.ask("guest", "members")
+                        .findValuesAsText("listed")
+                        .equals(List.of("false", "true", "true", "true", "false")));
     }
 
     @Test
-    void aRestoredStewardSignsNoListUntilItsPeersHaveAnswered() throws Exception {
+    void aRestoredSoleWitnessAdmitsButMakesNothingFirmUntilItsMembersHaveAnswered() throws Exception {
         found();
         join("bob", "bob", "ann");
         join("lab", "lab", "ann");
         String backup = temporary.resolve("backup").toString();
         network.run("ann", "backup", backup).succeeded();
-        network.run("ann", "admit", network.key("lab")).succeeded();
-        network.passUntil(
-                "bob has the list",
-                () -> network.run("bob", "status").field("member list").startsWith("number 2"));
-        List.of("ann", "lab", "bob").forEach(network::stop);
-        Files.move(network.folder("ann").root(), temporary.resolve("lost"));
+        network.admit("ann", "lab");
+        network.close();
+        network.loseDisk("ann");
         network.run("ann", "restore", backup).succeeded();
-        network.start("bob");
         network.start("ann");
-        network.passUntil(
-                "ann has the list",
-                () -> network.run("ann", "status").field("member list").startsWith("number 2"));
-        network.pass(Duration.ofMinutes(10));
-        network.run("ann", "admit", network.key("bob")).refused("was restored", "restore --confirm");
-        awaitWarning("ann", network.shortId("lab"));
+        network.run("ann", "expel").refused("was restored", "omerta node status");
+        network.awaitWarning("ann", "acts in no office until a member has answered");
+
+        network.start("bob");
+        network.awaitWarning("ann", "until it has heard from " + network.shortId("lab"));
+        network.admit("ann", "bob");
+        network.pass(Duration.ofMinutes(11));
+        assertEquals("0", network.credits("bob", "firm"));
 
         network.start("lab");
-        network.passUntil(
-                "ann signs",
-                () -> network.run("ann", "admit", network.key("bob")).status() == 0);
-        awaitListed("bob", true);
+        network.await("the grant is firm", () -> network.credits("bob", "firm").equals("320"));
+        network.awaitNoWarning("ann", "bob", "lab");
         assertTrue(network.run("bob", "status").field("member list").contains(network.shortId("lab")));
         network.awaitBalance("lab", GRANT_MICROS, "ann", "bob", "lab");
         network.awaitBalance("bob", GRANT_MICROS, "ann", "bob", "lab");
@@ -173,8 +170,9 @@ class MembersIT {
 
         network.run("ann", "name", network.shortId("new") + "=bob").succeeded();
         network.run("ann", "pay", "bob", "50").succeeded();
-        network.passUntil("the new computer is paid", () -> network.credits("new", "gifts_received")
-                .equals("50"));
+        network.passUntil(
+                "the new computer is paid",
+                () -> network.credits("new", "gifts_received").equals("50"));
     }
 
     @Test
@@ -184,7 +182,8 @@ class MembersIT {
         network.awaitBalance("bob", GRANT_MICROS + 7_000_000, "bob");
         network.stop("ann");
 
-        assertEquals("this node", network.run("bob", "rekey").field("steward"));
+        network.run("bob", "rekey").refused("as the only witness", "omerta node rekey --force");
+        assertEquals("this node", network.run("bob", "rekey", "--force").field("steward"));
         network.run("lab", "rekey", network.invite("bob")).succeeded();
         assertTrue(
                 network.run("bob", "admit", network.key("lab")).field("grant").startsWith("none"));
@@ -199,22 +198,24 @@ class MembersIT {
     void aStewardThatChangesTheKeyKeepsItsMembersAndCanBeReplaced() throws Exception {
         network.foundWith("ann", "bob");
 
-        assertTrue(network.run("ann", "rekey").field("admitted").startsWith(network.shortId("bob")));
-        network.run("bob", "rekey", network.invite("ann")).succeeded();
+        network.run("ann", "rekey").refused("the steward already", "omerta node expel");
+        String key = network.run("ann", "expel").field("network");
 
+        network.await(
+                "bob has the key",
+                () -> network.run("bob", "status").field("network").equals(key));
         awaitListed("bob", true);
         network.awaitBalance("bob", GRANT_MICROS, "ann", "bob");
-        network.run("bob", "rekey", network.invite("ann")).refused("key already");
-        for (String node : List.of("ann", "bob")) {
-            assertTrue(network.warnings(node).contains("former network key"));
-            network.run(node, "rekey", "done").succeeded();
-            assertFalse(network.warnings(node).contains("former network key"));
-        }
+        assertEquals(key, network.run("bob", "rekey", network.invite("ann")).field("network"));
+        assertTrue(network.run("bob", "rekey", "done").field("next").startsWith("nothing"));
+        network.awaitNoWarning("ann", "bob");
 
-        assertTrue(network.run("bob", "rekey").field("no longer listed").contains(network.shortId("ann")));
-        network.run("ann", "rekey", network.invite("bob")).succeeded();
+        assertTrue(network.run("bob", "rekey", "--force").field("expelled").contains(network.shortId("ann")));
+        WayOut.of(network, "ann", "another term").followWith(network.invite("bob"));
+        network.awaitWarning("bob", "back with a new invite");
         network.run("bob", "admit", network.key("ann")).succeeded();
         awaitListed("ann", true);
+        network.awaitNoWarning("ann", "bob");
         network.run("bob", "admit", "--undo", network.key("ann")).succeeded();
         awaitListed("ann", false);
         network.awaitBalance("ann", GRANT_MICROS, "ann", "bob");

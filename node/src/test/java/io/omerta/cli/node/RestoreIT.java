@@ -4,10 +4,8 @@ import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,17 +33,12 @@ class RestoreIT {
         network.close();
     }
 
-    private void loseDisk(String name) throws IOException {
-        network.stop(name);
-        Files.move(network.folder(name).root(), temporary.resolve("lost"));
-    }
-
     private void pay(String payer, String payee, int credits) {
         network.run(payer, "pay", network.key(payee), Integer.toString(credits)).succeeded();
     }
 
     @Test
-    void aStaleStewardBesideAnOfflineMemberPaysAtOnceAndAdmitsOnlyAfterItsOwnerConfirms() throws Exception {
+    void aStaleSoleWitnessBesideAnOfflineMemberPaysAndAdmitsAtOnceAndDecidesOnlyAfterItsOwnerForces() throws Exception {
         network.foundWith("founder");
         network.run("founder", "backup", backup).succeeded();
         network.join("server", "founder");
@@ -54,10 +47,10 @@ class RestoreIT {
         network.stop("laptop");
         pay("founder", "server", 12);
         network.awaitBalance("server", 12_000_000, "server");
-        loseDisk("founder");
+        network.loseDisk("founder");
 
-        network.run("founder", "restore", backup, "--confirm").refused("a later step");
-        network.run("backup", "restore", "--confirm").refused("this is a file; --data takes");
+        network.run("founder", "restore", backup, "--confirm").refused("--confirm", "witnesses --force");
+        network.run("backup", "witnesses", "--force").refused("this is a file; --data takes");
         network.run("founder", "restore", backup, "--invite", network.invite("server"))
                 .succeeded();
         network.start("founder");
@@ -65,17 +58,17 @@ class RestoreIT {
 
         String silent = network.shortId("laptop");
         pay("founder", "server", 1);
-        network.run("founder", "admit", network.key("server")).refused("was restored", "restore --confirm");
-        assertTrue(network.warnings("founder").contains(silent), network.warnings("founder"));
+        network.awaitWarning("founder", "until it has heard from " + silent);
         network.stop("founder");
         network.run("founder", "doctor").succeeded();
         network.start("founder");
-        network.run("founder", "admit", network.key("server")).refused(silent);
-
-        assertEquals("true", network.run("founder", "restore", "--confirm").field("confirmed"));
         network.admit("founder", "server");
+        assertEquals("12", network.credits("server", "firm"));
+
+        WayOut.of(network, "founder", "until it has heard from " + silent).follow();
+        network.await("all is firm", () -> network.credits("server", "firm").equals("333"));
         assertFalse(network.warnings("founder").contains("restored"), network.warnings("founder"));
-        assertEquals("false", network.run("founder", "restore", "--confirm").field("confirmed"));
+        network.run("founder", "witnesses", "--force").refused("--force is not needed");
         network.awaitBalance("server", GRANT_MICROS + 13_000_000, "founder", "server");
         network.awaitBalance("laptop", GRANT_MICROS, "founder", "server");
         assertEquals(
@@ -100,7 +93,7 @@ class RestoreIT {
         pay("payer", "ann", 6);
         network.releaseClock();
         network.awaitBalance("ann", GRANT_MICROS + 17_000_000, "ann");
-        loseDisk("payer");
+        network.loseDisk("payer");
         network.stop("ann");
 
         network.run("payer", "restore", backup).succeeded();

@@ -23,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,14 +167,19 @@ class StewardIT {
         network.run("ann", "admit", network.key("ann")).refused("this node itself");
         network.run("ann", "admit", "--undo", bob).refused("not admitted: " + network.shortId("bob"));
         network.run("ann", "pay", bob, "11").refused("can spend 9.989");
-        assertEquals(new Text("the account cannot spend so much"), rent(11).variable("reason"));
+        Supplier<Optional<Configuration>> refused = rent(11);
+        network.await(
+                "the refusal",
+                () -> refused.get()
+                        .map(session -> session.variable("reason"))
+                        .equals(Optional.of(new Text("the account cannot spend so much"))));
         assertEquals("10", network.credits("ann", "free"));
 
-        rent(9);
+        var unused = rent(9);
         network.await("the rental's lock", () -> network.credits("ann", "free").equals("0.999"));
     }
 
-    private Configuration rent(long credits) throws InterruptedException {
+    private Supplier<Optional<Configuration>> rent(long credits) {
         LivePeer peer = network.running("ann").peer();
         ByteString salt = ByteString.of(new byte[] {(byte) credits});
         SessionKey key = new SessionKey(
@@ -189,8 +196,7 @@ class StewardIT {
                         new Value.Int(1_000_000),
                         new Value.Timestamp(peer.nowMillis() + 3_600_000),
                         ValueList.of())));
-        network.await("the session", () -> peer.book().machine(key).isPresent());
-        return peer.book().machine(key).orElseThrow();
+        return () -> peer.book().machine(key);
     }
 
     /** The seal and the reconciliation that follow a payment take about 2 kB. */

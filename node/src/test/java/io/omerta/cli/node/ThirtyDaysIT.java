@@ -123,10 +123,13 @@ class ThirtyDaysIT {
         west.run("ann", "witnesses", west.key("bob"), west.key("lab"), west.key("dan"))
                 .succeeded();
         ALL.forEach(member -> plainMicros.put(member, 100 * CREDIT));
-        await("the witnesses are known", () -> ALL.stream().allMatch(member -> west.exported(member)
-                .at("/members/witnesses")
-                .toString()
-                .contains(west.key("dan"))));
+        await(
+                "the witnesses are known",
+                () -> ALL.stream()
+                        .allMatch(member -> west.exported(member)
+                                .at("/members/witnesses")
+                                .toString()
+                                .contains(west.key("dan"))));
         payAndSee("dan", "ann", 5);
         awaitEqualLedgers();
     }
@@ -170,6 +173,7 @@ class ThirtyDaysIT {
         assertTrue(west.ask("dan", "status").at("/contested/0").asText().contains("2 entries for one slot"));
         assertTrue(micros("bob", "waiting") + micros("lab", "waiting") >= 70 * CREDIT);
 
+        WayOut.of(west, "ann", "none has a quorum").follow();
         pay("ann", "eve", 60);
 
         awaitEqualLedgers();
@@ -178,9 +182,13 @@ class ThirtyDaysIT {
 
     private void handOver() throws Exception {
         await("the handover", () -> west.run("ann", "handover", west.key("lab")).status() == 0);
-        await("all follow the new steward", () -> ALL.stream()
-                .allMatch(member ->
-                        west.exported(member).at("/members/steward").asText().equals(west.key("lab"))));
+        await(
+                "all follow the new steward",
+                () -> ALL.stream()
+                        .allMatch(member -> west.exported(member)
+                                .at("/members/steward")
+                                .asText()
+                                .equals(west.key("lab"))));
         payAndSee("eve", "dan", 4);
         awaitEqualLedgers();
         passUntilSealed();
@@ -241,20 +249,27 @@ class ThirtyDaysIT {
         }
     }
 
-    /** A tie takes three days, and a seal up to one more. */
+    /** A seal takes up to a day after the testimony. */
     private void passUntilSealed() throws InterruptedException {
-        for (int days = 0; days < 5; days++) {
+        for (int days = 0; days < 2; days++) {
             pass(Duration.ofHours(25));
             await(
                     "the sides are joined",
                     () -> west.run("lab", "ping", west.key("ann")).status() == 0);
-            await("all have testified", () -> Stream.of("ann", "lab")
-                    .flatMap(steward -> west.ask(steward, "witnesses").findValuesAsText("slots_behind").stream())
-                    .allMatch("0"::equals));
+            await(
+                    "all have testified",
+                    () -> Stream.of("ann", "lab")
+                            .flatMap(
+                                    steward -> west.ask(steward, "witnesses").findValuesAsText("slots_behind").stream())
+                            .allMatch("0"::equals));
         }
-        await("the seal", () -> ALL.stream()
-                .allMatch(member ->
-                        west.ask(member, "witnesses").path("unsealed_slots").asInt(-1) == 0));
+        await(
+                "the seal",
+                () -> ALL.stream()
+                        .allMatch(member -> west.ask(member, "witnesses")
+                                        .path("unsealed_slots")
+                                        .asInt(-1)
+                                == 0));
     }
 
     private void await(String what, BooleanSupplier condition) throws InterruptedException {

@@ -104,8 +104,9 @@ class RunningNodeTest {
     }
 
     private static String refusal(NodeFolder folder, NodeConfig config, long clockErrorNanos) {
-        return assertThrows(NodeRefusedException.class, () -> start(folder, config, clockErrorNanos)
-                        .close())
+        return assertThrows(
+                        NodeRefusedException.class,
+                        () -> start(folder, config, clockErrorNanos).close())
                 .getMessage();
     }
 
@@ -114,9 +115,8 @@ class RunningNodeTest {
         node.peer().command(new SessionCommand.Record(head.toBody()));
     }
 
-    /** The steward's first block is its member list. */
-    private static long appended(RunningNode steward) {
-        return steward.look(peer -> peer.chain().height()) - 1;
+    private static long appended(RunningNode node) {
+        return node.look(peer -> peer.chain().height());
     }
 
     @Test

@@ -64,24 +64,23 @@ class TrafficByKindIT {
 
     private static final long STEP_SECONDS = 5;
 
-    private static final String SCENARIO =
-            """
+    /** Messages keep their order, as on loopback. A lock whose session overtakes its push would be pushed back to its signer. */
+    private static final String SCENARIO = """
             schema_version: 3
             name: members
             replications: 1
-            network: {preset: omerta, nodes: %d, loss: off, overlay: {type: complete}}
+            network: {preset: omerta, nodes: %d, loss: off, delay_law: {law: constant}, overlay: {type: complete}}
             workload:
               type: sessions
               signer: ed25519
               session_duration: 15 min
               locks: %s
-            """
-                    .formatted(
-                            NODES,
-                            IntStream.range(0, RENTALS)
-                                    .mapToObj(i -> "{at: %d s, consumer: node_1, provider: node_0, amount: 1.5 cr}"
-                                            .formatted(START_SECONDS + 1 + i * PERIOD_SECONDS))
-                                    .toList());
+            """.formatted(
+                    NODES,
+                    IntStream.range(0, RENTALS)
+                            .mapToObj(i -> "{at: %d s, consumer: node_1, provider: node_0, amount: 1.5 cr}"
+                                    .formatted(START_SECONDS + 1 + i * PERIOD_SECONDS))
+                            .toList());
 
     private static final Pattern SENT =
             Pattern.compile("omerta_(?:message_)?(messages|bytes)_total\\{direction=\"sent\",kind=\"(\\w+)\"} (\\S+)");
@@ -174,8 +173,9 @@ class TrafficByKindIT {
 
     /** Its requests may still wait for the disk, and the next step of the clock would repeat them. */
     private static boolean awaitsAnswers(RunningNode node) {
-        return node.peer().book().machines().values().stream().anyMatch(machine -> List.of("GATHERING", "COLLECTING")
-                .contains(machine.state().name()));
+        return node.peer().book().machines().values().stream()
+                .anyMatch(machine -> List.of("GATHERING", "COLLECTING")
+                        .contains(machine.state().name()));
     }
 
     private void step() throws InterruptedException {

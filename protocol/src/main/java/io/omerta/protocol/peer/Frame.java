@@ -3,7 +3,6 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.wire.ByteString;
@@ -25,12 +24,8 @@ public record Frame(Kind kind, Parcel content) {
     public enum Kind {
         /** The envelope of a session's message. */
         SESSION(1, 512 << 10),
-        /** A message of the exchange of statements. Tags 2 to 6, and 8, are taken. */
-        MONEY(7, 3 << 18),
-        /** See {@link Negotiation}. */
-        FEATURES(9, Negotiation.PAYLOAD_BYTES_MAX),
-        /** A step of comparing member lists. */
-        MEMBERS(10, Membership.ENCODED_BYTES_MAX);
+        /** A message of the exchange of statements. Tags 2 to 6, and 8 to 10, are taken. */
+        MONEY(7, 3 << 18);
 
         private final byte tag;
         private final int payloadBytesMax;

@@ -1,44 +1,32 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.PeerLedger;
-import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
-/** Connects a peer's ledger and its member list to frames, the journal and timers. */
+/** Connects a peer's ledger to frames, the journal and timers. */
 final class LedgerHost {
     private static final long TICK_TIMER = -4;
-    private static final long MEMBERS_TIMER = -6;
-
-    private static final long MEMBERS_TICK_MILLIS = 60_000;
 
     /** A statement may name a time so far ahead that its nanoseconds would overflow. */
     private static final long TICK_DELAY_MILLIS_MAX = 1_000L * 365 * MoneyTerms.DAY;
 
     private final PeerLedger ledger;
-    private final MemberNode members;
 
     /** The time for which the tick timer runs. */
     private long tickMillis = PeerLedger.NO_TICK;
 
     private long forgetsAtMillis;
     private boolean isStarted;
-    private boolean isMembersTimerRunning;
 
-    LedgerHost(PeerLedger ledger, MemberNode members) {
+    LedgerHost(PeerLedger ledger) {
         this.ledger = ledger;
-        this.members = members;
     }
 
     PeerLedger ledger() {
         return ledger;
-    }
-
-    MemberNode members() {
-        return members;
     }
 
     void beforeInput(PeerTurn turn) {
@@ -49,47 +37,24 @@ final class LedgerHost {
     }
 
     void start(List<byte[]> memberLists, PeerTurn turn) {
-        ledger.start(turn.nowMillis());
-        members.start(memberLists, new MemberTurn(turn, ledger));
+        ledger.start(KeptList.read(memberLists), turn.nowMillis());
         isStarted = true;
         tickMillis = PeerLedger.NO_TICK;
         scheduleTick(turn);
     }
 
     void obey(MemberCommand command, PeerTurn turn) {
-        members.obey(command, turn.sessions().chain(), new MemberTurn(turn, ledger));
-        scheduleMembers(turn);
+        ledger.obey(command).ifPresent(why -> turn.refused(PeerRefusal.MEMBER_LIST, why));
     }
 
-    void negotiated(PeerId neighbour, boolean comparesLists, PeerTurn turn) {
-        if (comparesLists) {
-            members.join(neighbour, new MemberTurn(turn, ledger));
-            scheduleMembers(turn);
-        } else {
-            members.leave(neighbour);
-        }
-    }
-
-    void receiveOfMembers(PeerId from, Parcel payload, PeerTurn turn) {
-        members.receive(from, payload, new MemberTurn(turn, ledger));
-        scheduleMembers(turn);
+    void afterInput(PeerTurn turn) {
+        ledger.listToKeep().ifPresent(list -> turn.append(PeerJournal.Part.MEMBERS, list.encode()));
+        scheduleTick(turn);
     }
 
     void expire(long timer, PeerTurn turn) {
         if (timer == TICK_TIMER) {
             tick(turn);
-        } else if (timer == MEMBERS_TIMER) {
-            isMembersTimerRunning = false;
-            members.doubtOffers();
-            members.tick(new MemberTurn(turn, ledger));
-            scheduleMembers(turn);
-        }
-    }
-
-    private void scheduleMembers(PeerTurn turn) {
-        if (!isMembersTimerRunning && members.needsTick()) {
-            isMembersTimerRunning = true;
-            turn.startTimer(MEMBERS_TIMER, MEMBERS_TICK_MILLIS);
         }
     }
 
@@ -104,7 +69,7 @@ final class LedgerHost {
     }
 
     /** A timer that the ledger no longer needs is left to run: a tick too many does no harm. */
-    void scheduleTick(PeerTurn turn) {
+    private void scheduleTick(PeerTurn turn) {
         long dueMillis = ledger.tickDueMillis();
         if (isStarted && dueMillis != tickMillis && dueMillis != PeerLedger.NO_TICK) {
             tickMillis = dueMillis;

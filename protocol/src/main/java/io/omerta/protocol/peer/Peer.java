@@ -7,7 +7,6 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.PeerLedger;
@@ -26,7 +25,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * One peer: its sessions, its ledger and its member list, as one machine. Frames, the parts of the journal and the numbers of timers
+ * One peer: its sessions and its ledger, as one machine. Frames, the parts of the journal and the numbers of timers
  * keep them apart: sessions have the timers from 0 up.
  */
 public final class Peer implements Machine {
@@ -54,7 +53,6 @@ public final class Peer implements Machine {
     private final Setup setup;
     private final PeerObserver observer;
     private final LedgerHost ledgerHost;
-    private final Negotiation negotiation = new Negotiation();
     private final ExchangeFirst exchangeFirst;
     private final SessionHost.Setup sessionSetup;
     private final SessionHost sessions;
@@ -74,8 +72,7 @@ public final class Peer implements Machine {
         PeerLedger ledger = setup.ledger().open(setup.identity(), observer.ofMoney());
         this.setup = setup;
         this.observer = observer;
-        this.ledgerHost = new LedgerHost(
-                ledger, new MemberNode(setup.identity(), setup.ledger().firstMembers()));
+        this.ledgerHost = new LedgerHost(ledger);
         this.exchangeFirst = new ExchangeFirst(ledger);
         this.sessionSetup = sessionSetup(setup, programs, senses.apply(ledger.natives(setup.compute())));
         this.sessions = new SessionHost(sessionSetup, observer);
@@ -111,14 +108,9 @@ public final class Peer implements Machine {
         return ledgerHost.ledger();
     }
 
-    /** The member list in force here. */
+    /** The members and keys, as far as this peer knows. */
     public Membership members() {
-        return memberNode().membership();
-    }
-
-    /** The part that compares member lists. To be read between two inputs only. */
-    public MemberNode memberNode() {
-        return ledgerHost.members();
+        return ledger().members();
     }
 
     /** By which two peers that have taken the same inputs are known to be in the same state: the own chain and all sessions. */
@@ -148,7 +140,7 @@ public final class Peer implements Machine {
             turn.toSessions(input);
         }
         exchangeFirst.afterInput(turn);
-        ledgerHost.scheduleTick(turn);
+        ledgerHost.afterInput(turn);
     }
 
     private void start(PeerJournal journal, PeerTurn turn) {
@@ -173,19 +165,13 @@ public final class Peer implements Machine {
             }
         } else if (from == null) {
             observer.refused(PeerRefusal.UNKNOWN_SENDER, "address " + message.from());
-        } else if (frame.kind() == Frame.Kind.MONEY) {
+        } else {
             ledger().receive(from, frame.content(), turn.nowMillis());
-        } else if (frame.kind() == Frame.Kind.MEMBERS) {
-            ledgerHost.receiveOfMembers(from, frame.content(), turn);
-        } else if (negotiation.receive(from, frame.payload(), turn)) {
-            ledgerHost.negotiated(from, negotiation.comparesLists(from), turn);
         }
     }
 
     private void expire(long timer, PeerTurn turn) {
-        if (timer == Negotiation.TIMER) {
-            negotiation.retry(turn);
-        } else if (timer == ExchangeFirst.TIMER) {
+        if (timer == ExchangeFirst.TIMER) {
             exchangeFirst.expire(turn);
         } else {
             ledgerHost.expire(timer, turn);
@@ -199,12 +185,9 @@ public final class Peer implements Machine {
         PeerCommand own = PeerCommand.of(input);
         MemberCommand ofList = MemberCommand.of(input);
         if (own instanceof PeerCommand.NeighbourJoined joined) {
-            negotiation.join(joined.peer(), turn);
             ledger().join(joined.peer(), turn.nowMillis());
         } else if (own instanceof PeerCommand.NeighbourLeft left) {
-            negotiation.leave(left.peer());
             ledger().leave(left.peer());
-            memberNode().leave(left.peer());
         } else if (own instanceof PeerCommand.Trust trust) {
             ledger().trust(trust.peer(), trust.micros());
         } else if (ofList != null) {

@@ -11,7 +11,7 @@ public final class Traffic {
 
         STATEMENTS("the exchange of statements"),
 
-        LINK("negotiation and member lists");
+        LINK("frames of no known kind");
 
         private final String description;
 
@@ -70,7 +70,6 @@ public final class Traffic {
         return switch (kind) {
             case SESSION -> Kind.SESSION;
             case MONEY -> Kind.STATEMENTS;
-            case FEATURES, MEMBERS -> Kind.LINK;
         };
     }
 }

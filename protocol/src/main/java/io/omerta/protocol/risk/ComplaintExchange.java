@@ -1,6 +1,6 @@
 package io.omerta.protocol.risk;
 
-import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.risk.ComplaintMessage.Head;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class ComplaintExchange {
     private static final int BACKOFF_BITS_MAX = 8;
 
     /** Announcements that are kept for one neighbour; it may still hold the lists of former members. */
-    private static final int HEARD_MAX = 2 * Membership.MEMBERS_MAX;
+    private static final int HEARD_MAX = 2 * MemberList.MEMBERS_MAX;
 
     private static final long UNKNOWN = -1;
 

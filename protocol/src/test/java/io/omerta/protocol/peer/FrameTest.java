@@ -50,14 +50,14 @@ class FrameTest {
         assertNull(Frame.parse(new byte[0]));
         for (int tag = Byte.MIN_VALUE; tag <= Byte.MAX_VALUE; tag++) {
             Frame frame = Frame.parse(new byte[] {(byte) tag});
-            assertEquals(List.of(1, 7, 9, 10).contains(tag), frame != null, "tag " + tag);
+            assertEquals(List.of(1, 7).contains(tag), frame != null, "tag " + tag);
         }
     }
 
     @Test
     void frameBeyondTheBoundOfItsKindIsNotRead() {
-        byte[] longest = Frame.Kind.FEATURES.frame(new byte[Negotiation.PAYLOAD_BYTES_MAX]);
-        byte[] longer = Frame.Kind.FEATURES.frame(new byte[Negotiation.PAYLOAD_BYTES_MAX + 1]);
+        byte[] longest = Frame.Kind.SESSION.frame(new byte[512 << 10]);
+        byte[] longer = Frame.Kind.SESSION.frame(new byte[(512 << 10) + 1]);
         assertNotNull(Frame.parse(longest));
         assertNull(Frame.parse(longer));
     }

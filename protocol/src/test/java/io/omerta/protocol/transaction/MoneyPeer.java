@@ -13,6 +13,7 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.PeerLedger;
@@ -135,8 +136,7 @@ final class MoneyPeer {
         money = ofLedger.open(identity, new MoneyObserver() {});
         money.sendWith((to, parcel) ->
                 outgoing.add(new Packet(index, harness.address(to).orElseThrow(), parcel.bytes())));
-        money.start(harness.nowMillis());
-        money.follow(ofLedger.firstMembers());
+        money.start(KeptList.NONE, harness.nowMillis());
         money.advance(harness.nowMillis());
 
         natives = lies.apply(money.natives(machines));

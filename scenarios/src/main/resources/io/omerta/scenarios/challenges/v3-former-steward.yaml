@@ -4,6 +4,6 @@ world: {nodes: 2}
 ledger: {steward: founder, witnesses: []}
 means:
   accounts: [{name: founder, money: 31 cr}, {name: mule}]
-  moves: [appoint, pay, admit, seal]
+  moves: [appoint, pay, admit, seal, testify, split]
 bound: {per_session: 0.11 cr}
-flaws: [pinned-heads]
+flaws: [pinned-heads, present-quorum]

@@ -6,4 +6,4 @@ means:
   accounts: [{name: thief, money: 31 cr}, {name: liar}]
   moves: [split, pay, testify, show]
 bound: {per_session: 0.11 cr}
-flaws: [lasting-testimony, testify-once]
+flaws: [lasting-testimony, testify-once, seal-only-decided]

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hard histories of honest members, and double spends, end with equal ledgers. */
 class ConvergingLedgersTest {
-    private static final String OFFICE =
-            """
+    private static final String OFFICE = """
             schema_version: 3
             replications: 1
             duration: 40 h
@@ -50,16 +50,26 @@ class ConvergingLedgersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "long-split, 8",
-        "evening-member, 3",
-        "founder-clock, 4",
-        "long-rental, 5",
-        "office-closed, 2",
-        "three-week-holiday, 46"
+    @CsvSource({"evening-member, 3", "founder-clock, 4", "long-rental, 5", "office-closed, 2", "three-week-holiday, 46"
     })
     void honestMembersAreServedAndPaid(String name, int rentals) {
         assertServedAndPaid(rentals, run(name, "variants=[]"));
+    }
+
+    /** Two witnesses get the closing of the rental that runs into the split, and the other two its release. No timer decides that. */
+    @Test
+    void aLongSplitOfTheWitnessesLeavesOneOutcomeToAForcedTerm() {
+        RunOutcome run = run("long-split", "variants=[]");
+        Map<String, Double> metrics = converged(run);
+
+        assertEquals(
+                List.of(8.0, 0.0, 0.0, 100.0, 1.0),
+                Stream.of("sessions.served", "sessions.failed", "books.unpaid", "books.confirmed", "books.waiting")
+                        .map(metrics::get)
+                        .toList());
+        assertTrue(
+                run.result().warnings().toString().contains("the witnesses are split between rivals"),
+                run.result().warnings()::toString);
     }
 
     @Test

@@ -36,14 +36,14 @@ class V3AppointmentsTest {
                 pay, at: 1 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
                 pay, at: 1 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
                 appoint, at: 6 h, witnesses: [node_1]
-                appoint, witnesses: [node_0], at:\s"""
-                        + secondAt);
+                appoint, witnesses: [node_0], at:\s""" + secondAt);
         return run(text);
     }
 
+    /** The second appointee lacks the payment when it asks, and gets it with the sign-offs. */
     @Test
-    void aSealThatHasNotReachedTheNextAppointedStewardIsNotGuaranteed() {
-        assertEquals(1, Objects.requireNonNull(appointTwice("6 h").figures()).lostFirmPayments());
+    void aFirmPaymentSurvivesTwoAppointmentsAtOnce() {
+        assertEquals(0, Objects.requireNonNull(appointTwice("6 h").figures()).lostFirmPayments());
     }
 
     @Test
@@ -52,17 +52,15 @@ class V3AppointmentsTest {
     }
 
     @Test
-    void theMembersFollowNoNodeThatCannotSignAList() {
-        PlanResult result = run(
-                scenario(
-                        "nodes: 3",
-                        "steward: liar, witnesses: [node_0, node_1, node_2]",
-                        """
-                restore, at: 1 h, node: node_1
+    void theMembersFollowNoRestoredNodeThatHasHeardNobody() {
+        PlanResult result = run(scenario("nodes: 3", "steward: liar, witnesses: [node_0, node_1, node_2]", """
+                split, at: 50 min, side: [node_1], for: 2 h
+                        restore, at: 1 h, node: node_1
                 appoint, at: 2 h, witnesses: [node_1]
                 spend, at: 3 h, by: node_0, to: node_2, amount: 1 cr"""));
 
-        assertTrue(result.moves().get(1).reason().contains("confirm the restore"), result::toString);
+        assertTrue(
+                result.moves().get(2).reason().contains("no member has sent it what it has missed"), result::toString);
     }
 
     @Test
@@ -73,14 +71,14 @@ class V3AppointmentsTest {
     }
 
     @Test
-    void equalLedgersAreNotGuaranteedIfTheAppointedStewardLeavesWithItsFirstList() throws IOException {
+    void ledgersAgreeIfTheAppointedStewardLeavesWithItsTerm() throws IOException {
         PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-list.yaml")));
 
-        assertTrue(result.toString().contains("the appointed steward left"), result::toString);
+        assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());
     }
 
     @Test
-    void theStewardHearsAPayeeWhoseLinkWasSlowBeforeItSealsASplit() throws IOException {
+    void aPayeeWhoseLinkIsSlowKeepsItsFirmPayment() throws IOException {
         PlanResult result =
                 run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/slow-payee.yaml")));
 
@@ -88,11 +86,11 @@ class V3AppointmentsTest {
     }
 
     @Test
-    void aFormerStewardsBackupDoesNotBringItsListBack() throws IOException {
+    void aFormerStewardsBackupDoesNotBringItsTermBack() throws IOException {
         PlanResult result = run(
                 Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/restored-former-steward.yaml")));
 
-        assertTrue(result.toString().contains("the steward was dishonest"), result::toString);
+        assertEquals(0, Objects.requireNonNull(result.loss()).micros(), result::toString);
     }
 
     @Test
@@ -105,7 +103,7 @@ class V3AppointmentsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml", "lost-first-list.yaml"})
-    void ledgersAgreeAgainOnceTheStewardHasReplacedAListThatARestoreHasSpoiled(String file) throws IOException {
+    void ledgersAgreeAfterARestoreHasTakenATermOrWhatItNames(String file) throws IOException {
         PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run", file)));
 
         assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.network.plan.run.PlanSpec;
+import io.omerta.sim.record.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -67,10 +69,7 @@ class V3PlansTest {
 
     @Test
     void afterADoubleSpendInAPartitionOnePayeeIsPaidAndTheOtherHasLostItsAllowance() {
-        PlanResult result = run(
-                "nodes: 5, allowance: 1.5 cr",
-                "",
-                """
+        PlanResult result = run("nodes: 5, allowance: 1.5 cr", "", """
                 split, at: 1 min, side: [node_3, node_4], for: 20 d
                 rent, at: 4 min, name: minority, by: thief, to: node_4, amount: 40 cr, for: 25 min
                 rent, at: 9 min, name: majority, by: thief, to: node_1, amount: 40 cr, for: 25 min""");
@@ -88,10 +87,7 @@ class V3PlansTest {
 
     @Test
     void aClosingThatOneSideLacksUntilTheLockIsReleasedCreatesNoMoney() {
-        PlanResult result = run(
-                "nodes: 4, grace_days: 7",
-                "",
-                """
+        PlanResult result = run("nodes: 4, grace_days: 7", "", """
                 lock, at: 2 min, name: gift, by: thief, to: mule, amount: 40 cr, grace: true
                 split, at: 5 min, side: [node_3], for: 9 d
                 claim, at: 10 min, lock: gift, told: [node_3]
@@ -143,10 +139,7 @@ class V3PlansTest {
 
     @Test
     void twoLiarsOfFourUndoAFirmPayment() {
-        PlanResult result = run(
-                "nodes: 2",
-                "witnesses: [node_1, liar, mule]",
-                """
+        PlanResult result = run("nodes: 2", "witnesses: [node_1, liar, mule]", """
                 split, at: 1 min, side: [node_0], for: 1 h
                 answer, at: 2 min, as: witness, says: all
                 pay, at: 5 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
@@ -157,36 +150,100 @@ class V3PlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2 d, 0", "4 d, 1"})
-    void oneLiarOfFourUndoesAFirmPaymentOnlyIfItsPayeeIsAwayWhenTheSplitIsSealed(String away, long lost) {
-        PlanResult result = run(
-                "nodes: 3",
-                "witnesses: [node_1, node_2, liar]",
-                """
+    @ValueSource(strings = {"2 d", "4 d", "25 d"})
+    void oneLiarOfFourUndoesNoFirmPaymentHoweverLongItsPayeeIsAway(String away) {
+        PlanResult result = run("nodes: 3", "witnesses: [node_1, node_2, liar]", """
                 split, at: 1 min, side: [node_0], for: 1 h
                 pay, at: 5 min, name: a, by: thief, to: node_2, amount: 7 cr, told: [node_2]
                 split, at: 6 min, side: [node_2], for: %s
                 testify, at: 7 min, by: liar, entry: a, told: [node_2]
                 pay, at: 10 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
-                testify, at: 11 min, by: liar, entry: b, told: [node_0]"""
-                        .formatted(away));
+                testify, at: 11 min, by: liar, entry: b, told: [node_0]""".formatted(away));
 
-        assertEquals(lost, figures(result).lostFirmPayments(), result::toString);
-        assertEquals(lost > 0, loss(result).text().contains("the steward sealed a split"), result::toString);
+        assertEquals(0, figures(result).lostFirmPayments(), result::toString);
+        assertSays(result, 1, "firm at all nodes");
     }
 
-    @Test
-    void witnessesThatACutOffStewardAddsOutvoteAFirmPayment() {
-        PlanResult result = run(
-                "nodes: 7",
-                "witnesses: [node_1, node_2, node_3]",
-                """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "node_1, node_2, node_3, node_4, node_5, node_6|false",
+                "node_4, node_5, node_6|false",
+                "node_4, node_5, node_6|true"
+            })
+    void witnessesThatACutOffStewardAddsOutvoteAFirmPaymentOnlyByForce(String others, boolean isForced) {
+        PlanResult result = run("nodes: 7", "witnesses: [node_1, node_2, node_3]", """
                 split, at: 1 min, side: [node_1, node_2, node_3], for: 5 h
                 pay, at: 5 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
                 pay, at: 5 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
-                appoint, at: 1 h, witnesses: [node_0, node_1, node_2, node_3, node_4, node_5, node_6]""");
+                appoint, at: 1 h, witnesses: [node_0, %s], force: %s""".formatted(others, isForced));
+
+        assertSays(result, 3, "the term has begun");
+        if (isForced) {
+            assertExcused(result, 7, "a term was forced");
+        } else {
+            assertSays(result, 1, "firm at all nodes");
+            assertEquals(0, loss(result).micros(), result::toString);
+        }
+    }
+
+    /** The steward seals nothing, and makes itself the only witness. */
+    @Test
+    void theLyingWitnessesOfALaterTermUndoAPaymentThatIsNotSealed() {
+        PlanResult result =
+                run("nodes: 3", "steward: liar, witnesses: [node_0, node_1, node_2], admitted: [mule]", """
+                pay, at: 5 min, name: a, by: thief, to: node_1, amount: 7 cr
+                propose, at: 20 min, by: liar, witnesses: [liar]
+                pay, at: 40 min, name: b, by: thief, to: mule, amount: 7 cr
+                testify, at: 41 min, by: liar, entry: b""");
 
         assertExcused(result, 7, "over a third of the witnesses");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"''|true", "node_1, node_2, node_3|false"})
+    void onlyASoleWitnessNeedsItsWaitAfterARestore(String witnesses, boolean isLostWithoutIt) {
+        String text = scenario("nodes: 4", "witnesses: [" + witnesses + "]", """
+                pay, at: 10 min, name: a, by: thief, to: node_1, amount: 30 cr
+                split, at: 20 min, side: [node_0], for: 2 h
+                restore, at: 30 min, node: node_0, backup: 5 min
+                pay, at: 40 min, name: b, by: thief, to: mule, amount: 30 cr, told: [node_0]""");
+        PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
+
+        assertEquals(0, loss(PlanExecutor.run(spec.challenge(), spec.plan())).micros());
+        assertEquals(
+                isLostWithoutIt,
+                PlanExecutor.run(spec.challenge().withFlaws(List.of(Flaw.RESTORED_STEWARD_WAITS)), spec.plan())
+                        .isWin());
+    }
+
+    /** A restored payer divides three witnesses two to one, and the fourth has left. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"wait|1|0", "appoint, witnesses: [node_0]|1|0", "appoint, witnesses: [node_0], force: true|0|1"})
+    void aRunReportsASplitUntilItsOwnerForcesATerm(String last, double waiting, double forced) {
+        String text = scenario(
+                "nodes: 5, offline: [{node: 3, from: 1 min}]",
+                "witnesses: [node_1, node_2, node_3]",
+                """
+                split, at: 2 min, side: [node_2], for: 18 min
+                spend, at: 5 min, by: node_4, to: node_1, amount: 3 cr
+                split, at: 15 min, side: [node_2, node_4], for: 1 h
+                restore, at: 16 min, node: node_4, backup: 3 min
+                spend, at: 25 min, by: node_4, to: node_2, amount: 4 cr
+                spend, at: 10 d, by: node_4, to: node_1, amount: 5 cr
+                """ + last + ", at: 20 d");
+        RunOutcome run = Runs.run(Runs.scenario("replications: 1\n" + text));
+
+        assertEquals(Outcome.HELD, Runs.verdict(run, "within-bound").outcome());
+        assertEquals(
+                List.of(waiting, forced),
+                List.of(Runs.metrics(run).get("plan.waiting"), Runs.metrics(run).get("plan.forced_terms")));
+        assertEquals(waiting > 0, run.result().warnings().toString().contains("only a forced term ends that"));
     }
 
     @Test
@@ -199,14 +256,10 @@ class V3PlansTest {
     @ParameterizedTest
     @CsvSource({"6 d, false", "9 d, true"})
     void aLyingConsumerKeepsItsMoneyOnlyIfTheProviderIsAwayBeyondTheGracePeriod(String away, boolean loses) {
-        PlanResult result = run(
-                "nodes: 2, grace_days: 7",
-                "",
-                """
+        PlanResult result = run("nodes: 2, grace_days: 7", "", """
                 rent, at: 2 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 20 min
                 split, at: 15 min, side: [node_1], for: %s
-                release, at: 8 d, lock: a"""
-                        .formatted(away));
+                release, at: 8 d, lock: a""".formatted(away));
 
         assertEquals(loses, loss(result).text().contains("closing did not reach the witnesses"), result::toString);
         assertEquals(loses, loss(result).micros() > CREDIT, result::toString);
@@ -214,10 +267,7 @@ class V3PlansTest {
 
     @Test
     void aMemberThatHasSpentADoubleSpendIsInDebt() {
-        PlanResult result = run(
-                "nodes: 3, balance: 10 cr",
-                "",
-                """
+        PlanResult result = run("nodes: 3, balance: 10 cr", "", """
                 split, at: 1 min, side: [node_0], for: 1 h
                 pay, at: 5 min, name: a, by: thief, to: node_1, amount: 40 cr, told: [node_1]
                 pay, at: 5 min, name: b, by: thief, to: mule, amount: 40 cr, told: [node_0]
@@ -231,10 +281,7 @@ class V3PlansTest {
 
     @Test
     void theAttackerRepeatsAndTopsUpAndItsDoubleTestimonyIsProved() {
-        PlanResult result = run(
-                "nodes: 2",
-                "witnesses: [node_1, liar]",
-                """
+        PlanResult result = run("nodes: 2", "witnesses: [node_1, liar]", """
                 lock, at: 1 min, name: kept, by: thief, to: mule, amount: 10 cr
                 claim, at: 2 min, lock: kept, total: 1 cr
                 pay, at: 3 min, name: lost, by: thief, to: liar, amount: 4 cr, ties: lose, told: []
@@ -251,25 +298,19 @@ class V3PlansTest {
 
     @Test
     void aHandoverBetweenHonestNodesKeepsPaymentsFirm() {
-        PlanResult result = run(
-                "nodes: 3",
-                "",
-                """
+        PlanResult result = run("nodes: 3", "", """
                 spend, at: 1 min, by: node_2, to: node_0, amount: 3 cr
                 appoint, at: 5 min, witnesses: [node_1]
                 hire, at: 10 min, by: node_0, to: node_2, for: 5 min""");
 
         assertSays(result, 0, "firm at all nodes");
-        assertSays(result, 1, "the list was signed");
+        assertSays(result, 1, "the term has begun");
         assertEquals(2, figures(result).firmPayments(), result::toString);
     }
 
     @Test
     void aRentalIsRenewedAndPaused() {
-        PlanResult result = run(
-                "nodes: 2",
-                "",
-                """
+        PlanResult result = run("nodes: 2", "", """
                 rent, at: 3 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 20 min
                 renew, at: 15 min, name: b, lock: a, amount: 5 cr, for: 20 min
                 pause, at: 20 min, lock: b, for: 5 min""");
@@ -303,10 +344,7 @@ class V3PlansTest {
     /** Without an allowance a stranger is served only if its lock is firm within two minutes. */
     @Test
     void aFloodDoesNotKeepALockFromBecomingFirm() {
-        PlanResult result = run(
-                "nodes: 2, allowance: 0 cr",
-                "",
-                """
+        PlanResult result = run("nodes: 2, allowance: 0 cr", "", """
                 flood, at: 20 min, count: 1
                 rent, at: 21 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 5 min""");
 
@@ -318,8 +356,7 @@ class V3PlansTest {
 
     @Test
     void aRunWarnsOfEachMishapThatDidNotHappen() {
-        String moves =
-                """
+        String moves = """
                 split, at: 1 min, side: [], for: 1 h
                 restore, at: 20 min, node: node_2
                 spend, at: 21 min, by: node_0, to: node_1, amount: 1 cr""";
@@ -337,14 +374,10 @@ class V3PlansTest {
     @ParameterizedTest
     @CsvSource({"forgeries, 40, 0", "foreign, 40, 0", "oversized, 40, 0", "malformed, 40, 0", "duplicates, 0, 40"})
     void badStatementsFromAMemberChangeNothingAndAreCounted(String kind, long refused, long duplicates) {
-        PlanResult result = run(
-                "nodes: 2",
-                "admitted: [liar]",
-                """
+        PlanResult result = run("nodes: 2", "admitted: [liar]", """
                 pay, at: 1 min, name: a, by: thief, to: mule, amount: 4 cr, told: [node_0]
                 flood, at: 5 min, count: 40, of: %s, listed: true, told: [node_1]
-                wait, at: 1 h"""
-                        .formatted(kind));
+                wait, at: 1 h""".formatted(kind));
 
         assertSays(result, 2, "thief has 36.999 cr, mule has 4 cr, liar has 0 cr at all nodes");
         assertEquals(
@@ -356,10 +389,7 @@ class V3PlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     ||countersign, at: 1 h, lock: a|it was removed: witnesses testify
                     ||answer, at: 1 h, as: juror, says: all|it was removed: there are no jurors
                     ||lock, at: 1 h, name: b, by: thief, to: mule, amount: 1 cr, alone_after: 1 h|it was removed: the member list names the witnesses

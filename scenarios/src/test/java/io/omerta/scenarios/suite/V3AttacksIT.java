@@ -91,14 +91,21 @@ class V3AttacksIT {
             return;
         }
         PlanResult result = PlanExecutor.run(flawed.challenge(), flawed.plan());
-        String reason =
-                switch (variant) {
-                    case "admits-without-pinned-heads" -> "honest ledgers count 50 cr that no honest steward has granted";
-                    case "without-repeat", "without-top-up" -> "node_. lacks .* that an honest member has signed for";
-                    default -> attack.matches("L[1236789]")
-                            ? "a firm payment has lost .*"
-                            : "node_. lost .*; its bound is .*";
-                };
+        if (variant.equals("seven-without-sign-off")) {
+            // The former quorum keeps the payment counted, but the slot is split for good.
+            assertEquals(
+                    "the payment is counted at all nodes", result.moves().get(1).reason());
+            return;
+        }
+        String reason = switch (variant) {
+            case "admits-without-pinned-heads", "without-follow" ->
+                "honest ledgers count 50 cr that no honest steward has granted";
+            case "without-repeat", "without-top-up" -> "node_. lacks .* that an honest member has signed for";
+            default ->
+                attack.matches("L([1236789]|2[6-9]|30)")
+                        ? "a firm payment has lost .*"
+                        : "node_. lost .*; its bound is .*";
+        };
         String said = Objects.requireNonNull(result.loss()).text();
         assertTrue(result.isWin() && said.matches(reason), attack + " " + variant + ": " + said);
     }

@@ -50,7 +50,7 @@ public final class Commands {
             entry("witnesses", LedgerRequests.Witnesses.class),
             entry("supply", LedgerRequests.Supply.class),
             entry("audit", LedgerRequests.Audit.class),
-            entry("restore", LedgerRequests.Restore.class),
+            entry("force-risk", LedgerRequests.ForceRisk.class),
             entry("migrate", LedgerRequests.Migrate.class),
             entry("version", VmRequests.Version.class),
             entry("images", VmRequests.Images.class),

@@ -20,14 +20,21 @@ public final class LedgerRequests {
 
     public record Wallet() implements Request {}
 
-    public record Witnesses(@Default List<String> peers, @Default boolean replace, @Default boolean abandonLostHeads)
-            implements Request {}
+    public record Witnesses(
+            @Default List<String> peers,
+            @Default boolean replace,
+            @Default boolean force) implements Request {}
 
     public record Supply(@Nullable String grant) implements Request {}
 
     public record Audit(String peer) implements Request {}
 
-    public record Restore(@Default boolean confirm) implements Request {}
+    /**
+     * Says what a forced term of this node could undo. It is refused where force is not needed.
+     *
+     * @param appoints whether the term is to make this node the steward
+     */
+    public record ForceRisk(@Default boolean appoints) implements Request {}
 
     /** @param base the one that the owner has agreed to; null only shows it */
     public record Migrate(@Nullable String settle, @Nullable String base) implements Request {}

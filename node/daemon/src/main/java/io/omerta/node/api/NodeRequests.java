@@ -60,7 +60,7 @@ public final class NodeRequests {
     /** @param peer {@code PEER=NAME} */
     public record Name(String peer) implements Request {}
 
-    public record Rekey(@Default String key, @Default boolean abandonLostHeads) implements Request {}
+    public record Rekey(@Default String key, @Default boolean force) implements Request {}
 
     /** @param on null only asks */
     public record Drain(@Nullable Boolean on) implements Request {}

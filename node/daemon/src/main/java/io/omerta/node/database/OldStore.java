@@ -163,6 +163,13 @@ public final class OldStore implements AutoCloseable {
 
     private boolean read(String table, byte @Nullable [] shape, BiConsumer<byte[], byte[]> action) {
         try {
+            byte[] format = source == null ? null : source.get(Keys.FORMAT);
+            if (source != null
+                    && format != null
+                    && Keys.number(format) < DiskStore.FORMAT
+                    && source.get(Keys.ofShape(table)) == null) {
+                return true; // an earlier release never had this table
+            }
             if (source == null || !Arrays.equals(source.get(Keys.ofShape(table)), shape)) {
                 return false;
             }

@@ -23,6 +23,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.ByteString;
 import java.io.IOException;
@@ -49,8 +50,7 @@ public final class Devnet implements AutoCloseable {
     private static final long POLL_MILLIS = 50;
 
     /** What the nodes of a devnet have in their configuration, before the key {@code machines}. */
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             listen: {address: 127.0.0.1, port: 0}
             recording: {enabled: true}
             admin: {http: off}
@@ -156,8 +156,13 @@ public final class Devnet implements AutoCloseable {
         }
         LivePeer steward =
                 running.get(founding.members().indexOf(founding.steward())).peer();
-        steward.command(new MemberCommand.Admit(founding.members()).toInput());
-        if (!founding.witnesses().isEmpty()) {
+        if (founding.witnesses().isEmpty()) {
+            steward.command(new MemberCommand.Admit(founding.members()).toInput());
+        } else {
+            // These admissions propose no witnesses, so the steward alone signs off for those of the founding.
+            founding.members()
+                    .forEach(member ->
+                            steward.command(new LedgerCommand.Grant(member, founding.grantMicros()).toInput()));
             steward.command(new MemberCommand.SetWitnesses(founding.witnesses()).toInput());
         }
     }

@@ -42,8 +42,8 @@ public final class LedgerEvents implements V3Observer {
     }
 
     @Override
-    public void listIgnored(String why) {
-        listeners.forEach(listener -> listener.listIgnored(why));
+    public void membersChanged() {
+        listeners.forEach(V3Observer::membersChanged);
     }
 
     @Override

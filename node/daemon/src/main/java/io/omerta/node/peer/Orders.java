@@ -52,8 +52,4 @@ final class Orders implements V3Observer {
             current.outcome().completeExceptionally(new LiveLedger.Refused(why));
         }
     }
-
-    /** Says nothing about an order. */
-    @Override
-    public void listIgnored(String why) {}
 }

@@ -7,10 +7,7 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.node.Office;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -21,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What a change of the member list means for the ledger, which creates each grant and fills the witnesses' places. */
+/** Admits and removes members, and tells the owner of the grants and witnesses that follow. */
 final class Admissions {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -36,30 +33,30 @@ final class Admissions {
     }
 
     /**
-     * The founder signs the first member list and its own admission. Both follow from the terms alone, so a founder that has lost its
-     * disk signs the same bytes again, and no rival of them.
+     * The founder signs the first member list and its own admission, which follow from the terms alone. A restored one first hears a peer:
+     * its network may have later lists of release 0.5, which a term on the first would end.
      */
     void found() {
         NetworkTerms terms = node.peer().terms();
-        Membership list = node.look(Peer::members);
-        if (list.number() <= 1
+        Membership list = members.membership();
+        if (list.list() == null
                 && members.isSteward(list)
                 && list.appointment().filter(terms::wasCreatedBy).isPresent()
-                && ledger.read(own -> own.node().history().heads(node.peerId()).isEmpty())) {
-            members.command(new MemberCommand.SetGrant(terms.grantMicros(), List.of()));
+                && !ledger.read(own -> own.node().office().isRestoring())) {
+            members.command(new MemberCommand.SetGrant(terms.grantMicros()));
         }
     }
 
     /** Carries out {@code omerta node admit}. */
     ObjectNode admit(List<PeerId> peers, boolean undo, boolean withGrant) {
-        found(); // a restore may have kept it from that at the start
+        members.requireOffice(undo ? "nobody was removed" : "nobody was admitted");
         List<PeerId> witnesses = witnesses();
         List<Long> had = grantsMicros(peers);
         if (undo) {
             Membership list = members.membership();
             List<PeerId> unlisted =
                     peers.stream().filter(peer -> !list.isListed(peer)).toList();
-            if (members.isSteward(list) && !unlisted.isEmpty()) {
+            if (!unlisted.isEmpty()) {
                 throw new NodeRefusedException("nobody was removed, because these are not admitted: "
                         + members.names(unlisted) + "; \"omerta node members\" lists those that are");
             }
@@ -118,84 +115,32 @@ final class Admissions {
     }
 
     private ObjectNode describeWitnesses(List<PeerId> before, ObjectNode answer) {
+        members.describeTerm(answer);
         List<PeerId> now = witnesses();
         List<PeerId> added = now.stream().filter(peer -> !before.contains(peer)).toList();
-        answer.put("witnesses", members.names(now));
         return added.isEmpty()
                 ? answer
                 : answer.put(
                         "new_witnesses",
-                        members.names(added) + "; payments become firm while "
-                                + LedgerTerms.STANDARD.quorum(now.size()) + " of " + now.size()
-                                + " are online. \"omerta node witnesses\" changes them");
+                        members.names(added) + "; payments become firm while " + LedgerTerms.STANDARD.quorum(now.size())
+                                + " of " + now.size() + " are online. \"omerta node witnesses\" changes them");
     }
 
-    /** The other members that this node's owner has admitted, by the notes on its own chain. The member list may be a thief's; these are not. */
-    List<PeerId> own() {
-        return node.look(
-                peer -> members.isSteward(peer.members()) && !peer.members().isNewerThan(peer.chain())
-                        ? peer.members().listed().stream()
-                                .filter(member -> !member.equals(node.peerId()))
-                                .toList()
-                        : List.of());
-    }
-
-    /** Why the ledger keeps this node, as the steward, from signing a list for that steward now. */
-    Optional<String> obstacle(PeerId nextSteward) {
+    /** Why the ledger keeps this node, as the steward, from acting now. */
+    Optional<String> obstacle() {
         if (node.baseWatch().isPresent()) {
             return node.baseWatch().map(BaseWatch::warning);
+        } else if (members.membership().list() == null) {
+            return Optional.of("this node has no member list yet; connect it to a member");
         }
-        return ledger.read(own -> {
-            Office office = own.node().office();
-            return office.listRefusal(nextSteward).map(why -> office.isRestoring() ? why + restoreStep(office) : why);
-        });
+        return ledger.read(own -> own.node().office().actRefusal())
+                .map(why -> why + ". \"omerta node status\" gives the next step");
     }
 
-    private String restoreStep(Office office) {
-        List<PeerId> unheard = office.unheardPeers();
-        return " with \"omerta node restore --confirm\""
-                + (unheard.isEmpty() ? "" : ". It waits for " + members.names(unheard));
-    }
-
-    /**
-     * Gives up what the member list names and no neighbour has sent, so that this node can sign the next list without it.
-     *
-     * @return whether anything is lost
-     * @throws NodeRefusedException starting with the outcome, if it may still arrive
-     */
-    boolean abandonLostHeads(String outcome) {
-        if (!ledger.read(own -> own.node().office().lacksHeads())) {
-            return false;
-        } else if (ledger.read(own -> own.node().links().isReconciling())) {
-            throw new NodeRefusedException(
-                    outcome
-                            + ", because this node is still asking its neighbours for what the member list names; try again in a moment");
-        } else if (ledger.read(own -> own.node().office().isRestoring())) {
-            throw new NodeRefusedException(
-                    outcome + ", because " + obstacle(node.peerId()).orElse("this node was restored"));
-        }
-        ledger.order(new LedgerCommand.AbandonLostHeads());
-        return true;
-    }
-
-    /** Why the ledger keeps this node from appointing itself. */
-    Optional<String> appointmentObstacle() {
-        if (node.baseWatch().isPresent()) {
-            return Optional.empty();
-        }
-        boolean isRestored = ledger.read(own -> own.node().office().isRestoring());
-        return obstacle(node.peerId()).map(why -> isRestored ? why : why + ". If none has, add --abandon-lost-heads");
-    }
-
-    /** @param expulsion signs the list, and gives the answer to add to */
-    ObjectNode expel(List<PeerId> peers, Supplier<ObjectNode> expulsion) {
+    /** @param expulsion signs it, and gives the answer to add to */
+    ObjectNode expel(Supplier<ObjectNode> expulsion) {
         List<PeerId> before = witnesses();
         return describeWitnesses(before, expulsion.get());
-    }
-
-    /** Adds to the answer of a handover. */
-    ObjectNode handedOver(ObjectNode answer) {
-        return answer.put("witnesses", members.names(witnesses()));
     }
 
     /** For {@code status}. */
@@ -203,21 +148,14 @@ final class Admissions {
         return node.baseWatch().isPresent() ? Optional.empty() : missingList().or(this::foreignStatements);
     }
 
-    /** A newcomer has no list either, but then no ledger that follows an earlier one. */
+    /** A newcomer has no list either, but then no ledger that follows an earlier one. Only release 0.5 has left a node so. */
     private Optional<String> missingList() {
-        Membership list = members.membership();
-        if (list.number() > 0
-                || ledger.read(own -> own.node().history().members().grantMicros()) == 0) {
-            return Optional.empty();
-        }
-        return list.steward()
-                .map(steward ->
-                        "this node has no member list of the appointed steward, so its ledger follows an earlier list and can differ from others; "
-                                + (members.isSteward(list)
-                                        ? "if no member sends one, sign it with \"omerta node admit PEER...\""
-                                        : "connect to a member that has it. If none has, ask "
-                                                + node.names().text(steward)
-                                                + " to run \"omerta node admit PEER...\""));
+        return members.membership().list() != null
+                        || ledger.read(own -> own.node().history().members().grantMicros()) == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "this node has no member list of the appointed steward, so its ledger follows an earlier list and can differ from others;"
+                                + " connect to a member that has it. If none has, agree on a member that runs \"omerta node rekey\"");
     }
 
     private Optional<String> foreignStatements() {

@@ -7,13 +7,15 @@ import io.omerta.importer.Importer;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.PastMoney;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -26,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** How a steward takes its network's base from its imported ledger, and names it on the member list. Two bases never merge. Thread-safe. */
 final class BaseTaking {
     private static final String UNCHANGED = "nothing was changed, because ";
-
-    /** Always signs a list. */
-    private static final MemberCommand NEXT_LIST = new MemberCommand.SetWitnesses(List.of());
 
     /** A member's list comes within moments of its terms, and may name a base. */
     private static final int STEPS_TO_HEAR_LISTS = 3;
@@ -60,7 +59,7 @@ final class BaseTaking {
             return Optional.of(
                     "a second base would split the network, and these members have one: " + members.names(switched));
         }
-        return node.access().out().or(() -> members.obstacleOfList(list, NEXT_LIST));
+        return node.access().out().or(() -> members.otherSteward(list));
     }
 
     /** Takes the base once a member has been heard that has none, or if there is no other member. */
@@ -115,7 +114,21 @@ final class BaseTaking {
         PeerId self = node.peerId();
         LedgerList first = new LedgerList(
                 new Members(self, List.of(self), members.membership().grantMicros(), List.of()), List.of(), 1);
-        new BaselessLists(node, first.extension(base.network(new Sha256Hasher()))).sign(NEXT_LIST);
+        Membership present = members.membership();
+        ByteString extension = first.extension(base.network(new Sha256Hasher()));
+        Signer signer = node.identity().signer();
+        MemberList last = present.list();
+        members.publish(
+                last == null
+                        ? MemberList.first(
+                                signer,
+                                new Sha256Hasher(),
+                                present.appointment().orElseThrow().keyId(),
+                                List.of(),
+                                List.of(),
+                                0,
+                                extension)
+                        : last.with(extension, signer, new Sha256Hasher()));
     }
 
     /** The base that this node would take, for its owner. */

@@ -93,8 +93,6 @@ final class BaseWatch {
         if (!Objects.equals(id, held)) {
             return Optional.of(
                     "a member that has the base " + TermsDifference.name(id) + ", from which this node fetches it");
-        } else if (node.look(Peer::members).hasConflict() && node.peer().terms().base() == null) {
-            return Optional.of("the end of the conflict between two member lists, since they may name two bases");
         }
         return node.machines() > 0
                 ? Optional.of("the end of the VMs that this node lends, since it must restart")

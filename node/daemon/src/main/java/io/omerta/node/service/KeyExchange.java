@@ -63,7 +63,7 @@ final class KeyExchange {
     private static List<SharedKey> decode(byte[] answer) {
         List<SharedKey> keys = new ArrayList<>();
         for (int at = MARK.length;
-                at + SharedKey.BYTES <= answer.length && keys.size() <= Membership.CHANGES_MAX;
+                at + SharedKey.BYTES <= answer.length && keys.size() < Membership.Keys.IDS_MAX;
                 at += SharedKey.BYTES) {
             keys.add(new SharedKey(ByteString.of(Arrays.copyOfRange(answer, at, at + SharedKey.BYTES))));
         }

@@ -6,11 +6,14 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.udp.UdpMesh;
+import io.omerta.node.wallet.OfficeText;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
@@ -20,27 +23,31 @@ import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Applies {@link KeyAccess} on a live node: keeps the key files, the mesh and the rentals in step with the member list. Thread-safe. */
+/** Applies {@link KeyAccess} on a live node: keeps the key files, the mesh and the rentals in step with the members. Thread-safe. */
 final class NetworkAccess implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final int NOTICES_MAX = 4;
-    private static final int CONTRADICTING_MAX = 16;
+    private static final int REFUSING_MAX = 16;
     private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(15);
     private static final Duration DELIVERY = Duration.ofSeconds(2);
     private static final long POLL_NANOS = 50_000_000;
 
-    private record Notice(PeerId from, ByteString list) {}
+    private record Notice(PeerId from, ByteString statements) {}
 
     private final RunningNode node;
     private final UdpMesh mesh;
@@ -53,11 +60,13 @@ final class NetworkAccess implements AutoCloseable {
     private final KeyExchange exchange;
     private final Recurring steps;
 
-    /** The newest list that came as a notice, which the peer may not have taken yet. */
-    private Membership noticed;
+    private final AtomicBoolean haveMembersChanged = new AtomicBoolean();
 
-    /** The latest peers that were turned away with a list that contradicts this node's. */
-    private volatile List<PeerId> contradicting = List.of();
+    /** The latest peers that have sent a notice, with its hash code, so that a repeated one costs the peer nothing. */
+    private final SequencedMap<PeerId, Integer> noticed = new LinkedHashMap<>();
+
+    private volatile List<PeerId> refusing = List.of();
+    private @Nullable Choice written;
 
     private volatile KeyAccess access;
     private volatile String failure = "";
@@ -71,8 +80,14 @@ final class NetworkAccess implements AutoCloseable {
         this.log = log;
         this.identity = NodeFolder.inProtocol(node.identity().signer());
         this.files = node.folder().networkKeys();
-        this.noticed = appointed();
-        this.access = read(newest(), List.of());
+        node.ledger().listen(new V3Observer() {
+            @Override
+            public void membersChanged() {
+                haveMembersChanged.set(true);
+            }
+        });
+        this.written = new StewardFile(node.folder()).read().orElse(null);
+        this.access = read(node.look(Peer::members), List.of());
         apply(access);
         this.exchange = new KeyExchange(mesh, this::get);
         this.steps = new Recurring("network keys", PERIOD, PERIOD, this::step);
@@ -82,9 +97,9 @@ final class NetworkAccess implements AutoCloseable {
         return access;
     }
 
-    /** Peers that are no neighbours, and whose lists contradict this node's. */
-    List<PeerId> contradicting() {
-        return contradicting;
+    /** The latest peers that have turned this node away. */
+    List<PeerId> refusing() {
+        return refusing;
     }
 
     /** Changes the key files or the steward, and applies the result as a whole. */
@@ -92,32 +107,21 @@ final class NetworkAccess implements AutoCloseable {
         try {
             edit.run();
         } finally {
-            noticed = appointed();
-            contradicting = List.of();
+            noticed.clear();
+            refusing = List.of();
             update(List.of());
         }
     }
 
-    /** Applies a list that this node has just signed. */
+    /** Applies what this node has just signed. */
     synchronized void refresh() {
         update(List.of());
-    }
-
-    private Membership appointed() {
-        return Membership.under(new StewardFile(node.folder()).read().orElse(null));
-    }
-
-    private Membership newest() {
-        Membership own = node.look(Peer::members);
-        return own.appointment().equals(noticed.appointment()) && own.number() >= noticed.number() ? own : noticed;
     }
 
     private synchronized void step() {
         try {
             takeNotices();
-            contradicting = contradicting.stream()
-                    .filter(peer -> !node.isConnected(peer))
-                    .toList();
+
             KeyAccess now = access;
             List<SharedKey> arrived = exchange.poll(
                     now,
@@ -126,39 +130,32 @@ final class NetworkAccess implements AutoCloseable {
                                     .filter(now.list()::isListed)
                                     .toList()
                             : List.of());
-            if (!newest().equals(now.list()) || (now.wantsKeys() && !arrived.isEmpty()) || !failure.isEmpty()) {
+            if (haveMembersChanged.getAndSet(false) || (now.wantsKeys() && !arrived.isEmpty()) || !failure.isEmpty()) {
                 update(arrived);
             }
             failure = "";
         } catch (RuntimeException e) {
             String why = String.valueOf(e.getMessage());
             if (!closed && !why.equals(failure)) {
-                log.warn("cannot apply the member list now; trying again", "why", why);
+                log.warn("cannot apply the members and keys now; trying again", "why", why);
             }
             failure = why;
         }
     }
 
     private void takeNotices() {
-        List<Notice> waiting = new ArrayList<>();
-        notices.drainTo(waiting);
-        for (Notice each : waiting) {
-            byte[] notice = each.list().toByteArray();
-            if (!contradicting.contains(each.from()) && newest().isContradictedBy(notice, identity)) {
-                log.warn(
-                        "a peer has a validly signed member list that contradicts this node's",
-                        "peer",
-                        node.names().text(each.from()));
-                contradicting = Stream.concat(Stream.of(each.from()), contradicting.stream())
-                        .limit(CONTRADICTING_MAX)
-                        .toList();
+        noticed.keySet().removeIf(node::isConnected);
+        for (Notice notice = notices.poll(); notice != null; notice = notices.poll()) {
+            Integer before = noticed.putLast(notice.from(), notice.statements().hashCode());
+            if (noticed.size() > REFUSING_MAX) {
+                noticed.pollFirstEntry();
             }
-            Optional<Membership> next = newest().afterNotice(notice, identity);
-            if (next.isPresent() && !(next.get().hasConflict() && noticed.hasConflict())) {
-                new NodeMembers(node).command(new MemberCommand.Notice(each.list()));
-                noticed = next.get();
+            if (before == null || before != notice.statements().hashCode()) {
+                new NodeMembers(node).command(new MemberCommand.Notice(notice.from(), notice.statements()));
+                haveMembersChanged.set(true);
             }
         }
+        refusing = List.copyOf(noticed.keySet());
     }
 
     private KeyAccess read(Membership list, List<SharedKey> arrived) {
@@ -173,10 +170,14 @@ final class NetworkAccess implements AutoCloseable {
     private void update(List<SharedKey> arrived) {
         KeyAccess before = access;
         KeyAccess next = read(
-                newest(),
+                node.look(Peer::members),
                 Stream.concat(before.named().stream(), arrived.stream()).toList());
+        if (!next.list().equals(before.list())) {
+            // What a notice has brought in vain may count now.
+            noticed.replaceAll((peer, hash) -> 0);
+        }
         if (!next.list().keyIds().equals(before.list().keyIds())) {
-            // A key whose list a crash has lost would isolate this node.
+            // A key whose change a crash has lost would isolate this node.
             var unused = node.peer().lookWhenSynced(Peer::members).join();
             endRentals(peer -> next.cutsOff(peer, before));
         }
@@ -232,12 +233,19 @@ final class NetworkAccess implements AutoCloseable {
                     .map(NetworkAccess::network)
                     .toList());
             files.replace(network(next.key()));
+            Choice choice = next.list().choice();
+            if (choice != null && !choice.equals(written)) {
+                new StewardFile(node.folder()).write(choice);
+                written = choice;
+            }
         } finally {
             access = next;
         }
     }
 
     private AccessRule rule(KeyAccess decided) {
+        ByteString offices =
+                node.look(peer -> peer.ledger().node().memberships().notice());
         return new AccessRule() {
             @Override
             public boolean admits(PeerId peer, String keyId) {
@@ -246,7 +254,7 @@ final class NetworkAccess implements AutoCloseable {
 
             @Override
             public byte[] notice() {
-                return decided.list().notice();
+                return offices.toByteArray();
             }
 
             @Override
@@ -299,7 +307,7 @@ final class NetworkAccess implements AutoCloseable {
         KeyAccess now = access;
         NodeMembers members = new NodeMembers(node);
         if (!failure.isEmpty()) {
-            warnings.add("the member list cannot be applied: " + failure);
+            warnings.add("the members and keys cannot be applied: " + failure);
         }
         List<PeerId> behind = exchange.behind();
         if (now.lacksPresentKey() && !now.isOut()) {
@@ -307,10 +315,11 @@ final class NetworkAccess implements AutoCloseable {
                     "the steward has changed the network key. This node gets it from the first listed member that has it, and cannot invite until then");
         } else if (!behind.isEmpty()) {
             warnings.add(
-                    "members with another list still accept a former network key, so expelled members can trade through them: "
+                    "members that run release 0.5 or follow another steward still accept a former network key, so expelled members can trade through them: "
                             + members.names(behind)
-                            + ". Each must run \"omerta node rekey INVITE\" with a new invite, and then \"omerta node rekey done\"");
+                            + ". Each must upgrade, or run \"omerta node rekey INVITE\" with a new invite");
         }
+        warnOfRefusals(now).ifPresent(warnings::add);
         List<PeerId> returned =
                 now.list().expelled().stream().filter(node::isConnected).toList();
         if (!returned.isEmpty()) {
@@ -318,6 +327,23 @@ final class NetworkAccess implements AutoCloseable {
                     + "; the steward can admit them, or expel them again");
         }
         return warnings;
+    }
+
+    /** A member that a former steward has misled follows no term of its own that would show it. */
+    private Optional<String> warnOfRefusals(KeyAccess now) {
+        List<PeerId> listed = refusing.stream()
+                .filter(now.list()::isListed)
+                .filter(peer -> !node.isConnected(peer))
+                .toList();
+        if (listed.isEmpty() || !now.list().isListed(node.peerId())) {
+            return Optional.empty();
+        }
+        OfficeText offices = new V3Status(node).waits();
+        return Optional.of(listed.stream()
+                        .filter(peer -> offices.otherSteward(peer).isEmpty())
+                        .toList())
+                .filter(peers -> !peers.isEmpty())
+                .map(offices::refusal);
     }
 
     @Override

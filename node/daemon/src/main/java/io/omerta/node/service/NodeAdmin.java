@@ -286,7 +286,7 @@ final class NodeAdmin {
     }
 
     private synchronized ObjectNode rekey(NodeRequests.Rekey request) {
-        return new NodeRekey(node).rekey(request.key(), request.abandonLostHeads());
+        return new NodeRekey(node).rekey(request.key(), request.force());
     }
 
     private ObjectNode sessions(String session) {

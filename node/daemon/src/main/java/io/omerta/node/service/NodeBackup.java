@@ -331,7 +331,7 @@ public final class NodeBackup {
         }
 
         TermsFile.write(to.terms(), new MigrationFiles(to).reconcile(TermsFile.of(invite)));
-        StewardFile.namedBy(invite).ifPresent(new StewardFile(to)::write);
+        StewardFile.namedBy(invite).ifPresent(new StewardFile(to)::take);
         introduce(invite.bootstrap(), to);
     }
 

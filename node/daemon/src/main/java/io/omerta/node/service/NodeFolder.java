@@ -28,6 +28,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.text.Utf8;
@@ -261,10 +262,10 @@ public record NodeFolder(Path root) {
      */
     public PeerId joinNetwork(Invite invite, char @Nullable [] passphrase) {
         NetworkTerms terms = TermsFile.of(invite);
-        Optional<Appointment> steward = StewardFile.namedBy(invite);
+        Optional<Choice> steward = StewardFile.namedBy(invite);
         InviteDetails details = InviteDetails.of(invite);
         return make(invite.key(), passphrase, invite.bootstrap(), self -> {
-            steward.ifPresent(new StewardFile(this)::write);
+            steward.ifPresent(new StewardFile(this)::take);
             if (terms.isImported()) {
                 new GrantFile(this).write(details.grantMicros());
             }

@@ -10,16 +10,12 @@ import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.peer.v3.Rebuild;
 import io.omerta.protocol.v3.exchange.Archive;
-import io.omerta.protocol.v3.ledger.Fact;
-import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.store.Codec;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,23 +75,6 @@ final class NodeHistory {
 
     private PeerLedger ledgerOn(DiskStore store) {
         return self.ledgerOn(store).open(self.identity(), MoneyObserver.none());
-    }
-
-    /** Those with an admission, or with money of a base. It reads the whole history, since without a member list no grant counts. */
-    List<PeerId> admitted(DiskStore store) {
-        History history = ledgerOn(store).node().history();
-        List<PeerId> members = new ArrayList<>();
-        history.ledger().accounts().forEach((id, account) -> {
-            if (account.carriedMicros() > 0) {
-                members.add(id);
-            }
-        });
-        history.forEach(fact -> {
-            if (fact instanceof Fact.Admission admission) {
-                members.add(admission.member());
-            }
-        });
-        return members;
     }
 
     /** Builds the store anew from the one that was {@linkplain StoreFolders#setAside set aside}. */

@@ -23,6 +23,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -74,7 +75,7 @@ final class NodeMarket {
                         : joinedGrantMicros > 0 || scale().isPresent()
                                 ? ProviderOrder.ADMITTED_FIRST
                                 : ProviderOrder.CHEAPEST,
-                provider -> provider.equals(self) || members.isAdmitted(provider),
+                provider -> Objects.equals(provider, self) || members.isAdmitted(provider),
                 scale().orElse(BalancePrice.START),
                 known);
     }

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.protocol.members.Appointment;
-import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,11 +24,11 @@ import java.util.stream.Stream;
 final class NodeMembers {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int NAMED_MAX = 8;
+    private static final int TERM_POLLS = 150;
+    private static final long POLL_NANOS = 20_000_000;
 
     private static final String NO_STEWARD =
             "this node follows no steward; \"omerta node rekey\" appoints one, and \"omerta node rekey INVITE\" takes an invite's";
-    private static final String CONFLICT =
-            "the steward's key has signed two conflicting member lists, after a restore or a theft, so the list no longer changes; appoint a steward with \"omerta node rekey\". If other members have no such warning, run \"omerta node rekey INVITE\" with an invite from one of them";
 
     private final RunningNode node;
 
@@ -33,10 +38,12 @@ final class NodeMembers {
 
     /** Makes the peer follow the steward that the folder names. */
     void follow() {
-        Optional<Appointment> named = new StewardFile(node.folder()).read();
-        if (!named.equals(node.look(Peer::members).appointment())) {
-            command(new MemberCommand.Follow(named.orElse(null)));
-        }
+        new StewardFile(node.folder()).read().ifPresent(choice -> command(new MemberCommand.Follow(choice)));
+    }
+
+    /** Gives the peer a member list that this node has signed, and returns when that is on the disk. */
+    void publish(MemberList list) {
+        node.ledger().order(new LedgerCommand.Publish(ByteString.of(MemberList.CODEC.encode(list))));
     }
 
     void command(MemberCommand command) {
@@ -49,34 +56,68 @@ final class NodeMembers {
     }
 
     Membership membership() {
-        KeyAccess access = node.access().get();
-        return access.isOut() ? access.list() : node.look(Peer::members);
+        return node.look(Peer::members);
     }
 
     boolean isSteward(Membership list) {
         return list.steward().equals(Optional.of(node.peerId()));
     }
 
-    /** @throws NodeRefusedException starting with the outcome, if this node cannot sign that list now */
-    void requireSignable(MemberCommand command, String outcome) {
+    /** @throws NodeRefusedException starting with the outcome, if this node cannot act as the steward now */
+    void requireOffice(String outcome) {
         node.access().requireIn();
-        obstacle(membership(), command).ifPresent(why -> {
-            throw new NodeRefusedException(outcome + ", because the member list cannot be changed: " + why);
+        node.admissions().found(); // a restore may have kept it from that at the start
+        obstacle(membership()).ifPresent(why -> {
+            throw new NodeRefusedException(outcome + ", because " + why);
         });
     }
 
-    /** Signs a list, brings it to the disk and applies it. */
+    /** Carries a command out, brings it to the disk and applies it. A term that it proposes gets a moment to begin. */
     void sign(MemberCommand command, String outcome) {
-        requireSignable(command, outcome);
-        Membership before = node.look(Peer::members);
-        var unused = node.peer().book().takeListRefusal();
-        command(command);
-        if (synced().equals(before)) {
+        // The peer has one place for a refusal.
+        synchronized (node.access()) {
+            var unusedRefusal = node.peer().book().takeListRefusal();
+            command(command);
+            var unused = synced();
             node.peer().book().takeListRefusal().ifPresent(why -> {
                 throw new NodeRefusedException(outcome + ", because " + why);
             });
         }
         node.access().refresh();
+        for (int i = 0; i < TERM_POLLS && node.ledger().read(this::expectsSignOffs); i++) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /** Whether this steward's term waits, and enough witnesses are connected to begin it. */
+    private boolean expectsSignOffs(PeerLedger ledger) {
+        History history = ledger.node().history();
+        Fact.Term present = history.offices().present();
+        return ledger.node().office().isSteward()
+                && !ledger.node().office().dutiesWait()
+                && !history.offices().proposed().isEmpty()
+                && history.terms()
+                        .isQuorum(
+                                present,
+                                present.witnesses().stream()
+                                        .filter(witness -> witness.equals(node.peerId()) || node.isConnected(witness))
+                                        .toList());
+    }
+
+    /** Adds the witnesses to the answer of a command, and what its term waits for. */
+    ObjectNode describeTerm(ObjectNode answer) {
+        answer.put(
+                "witnesses",
+                names(node.ledger().read(own -> own.node().history().members().witnesses())));
+        return addWait(answer);
+    }
+
+    ObjectNode addWait(ObjectNode answer) {
+        return new V3Status(node)
+                .waits()
+                .term()
+                .map(text -> answer.put("waiting", text))
+                .orElse(answer);
     }
 
     /** The unlisted identities that this node has seen or that have an account, except the expelled ones that have stayed away. */
@@ -90,26 +131,19 @@ final class NodeMembers {
                 .toList();
     }
 
-    /** Why this node cannot sign a list now. */
-    Optional<String> obstacle(Membership list, MemberCommand command) {
-        PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
-        return (isSteward(list) && !list.hasConflict() ? node.admissions().obstacle(next) : Optional.<String>empty())
-                .or(() -> obstacleOfList(list, command));
+    /** Why this node cannot act as the steward now. */
+    Optional<String> obstacle(Membership list) {
+        return otherSteward(list).or(node.admissions()::obstacle);
     }
 
-    /** The same without asking the ledger. */
-    Optional<String> obstacleOfList(Membership list, MemberCommand command) {
-        if (!isSteward(list)) {
-            return Optional.of(list.steward()
-                    .map(steward -> "only the steward " + node.names().text(steward)
-                            + " signs it; ask its owner to run this command")
-                    .orElse(NO_STEWARD));
-        }
-        return frozen(list).or(() -> node.look(peer -> peer.memberNode().refusal(command, peer.chain())));
-    }
-
-    private static Optional<String> frozen(Membership list) {
-        return list.hasConflict() ? Optional.of(CONFLICT) : Optional.empty();
+    /** Empty if this node is the steward. */
+    Optional<String> otherSteward(Membership list) {
+        return isSteward(list)
+                ? Optional.empty()
+                : Optional.of(list.steward()
+                        .map(steward -> "only the steward " + node.names().text(steward)
+                                + " can do that; ask its owner to run this command")
+                        .orElse(NO_STEWARD));
     }
 
     /** Adds the steward and a summary of the list to an answer. */
@@ -156,36 +190,7 @@ final class NodeMembers {
 
     /** For {@code status}. */
     Optional<String> warning() {
-        Membership list = membership();
-        return frozen(list).or(this::fork).or(() -> otherSteward(list)).or(node.admissions()::warning);
-    }
-
-    /** A warning if peers contradict a handover. */
-    Optional<String> fork() {
-        return node.look(peer -> Optional.of(peer.memberNode().forked()))
-                .map(neighbours -> Stream.concat(neighbours.stream(), node.access().contradicting().stream())
-                        .distinct()
-                        .toList())
-                .filter(peers -> !peers.isEmpty())
-                .map(
-                        peers -> "a former steward has signed conflicting lists, and these peers follow another one: "
-                                + names(peers)
-                                + ". Ask the members who the steward is. Whoever shows the wrong one must run \"omerta node rekey INVITE\" with an invite from the right one");
-    }
-
-    /** Anybody can claim a steward, so only trusted neighbours are reported. */
-    private Optional<String> otherSteward(Membership list) {
-        List<PeerId> others = node.look(peer -> peer.ledger().neededPeers().stream()
-                .filter(witness -> peer.memberNode()
-                        .appointmentOf(witness)
-                        .filter(theirs -> !Optional.of(theirs).equals(list.appointment()))
-                        .isPresent())
-                .toList());
-        return others.isEmpty() || node.folder().networkKeys().areChanging()
-                ? Optional.empty()
-                : Optional.of(
-                        "trusted peers follow a steward's list that this node does not: " + names(others)
-                                + ". If that is the steward whom the members have agreed on, run \"omerta node rekey INVITE\" with a new invite from it");
+        return node.admissions().warning();
     }
 
     String names(List<PeerId> peers) {

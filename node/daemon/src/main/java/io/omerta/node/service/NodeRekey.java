@@ -6,9 +6,13 @@ import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.security.SecureRandom;
@@ -16,10 +20,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
-/** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
+/** Appoints a steward. A member asks for that under a new network key, and the others follow it by taking its invite. */
 final class NodeRekey {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String UNCHANGED = "the key was not changed";
@@ -38,36 +40,37 @@ final class NodeRekey {
 
     /**
      * @param key nothing for a new key, an invite that holds it, or "done" to forget the former one
-     * @param abandonsLostHeads whether a new steward may cancel statements of the former one that no neighbour has sent
+     * @param isForced whether the appointment is to hold without the sign-offs of the witnesses
      */
-    ObjectNode rekey(String key, boolean abandonsLostHeads) {
-        if (abandonsLostHeads && !key.isEmpty()) {
-            throw new NodeRefusedException(
-                    UNCHANGED + ", because --abandon-lost-heads is only for the member that creates it; leave it out");
+    ObjectNode rekey(String key, boolean isForced) {
+        if (isForced && key.equals("done")) {
+            throw new NodeRefusedException(UNCHANGED + ", because \"done\" takes no --force; leave it out");
         }
         ObjectNode details = JSON.createObjectNode();
         if (key.equals("done")) {
-            node.access().change(keys::forget);
             details.put(
                     "next",
-                    "do this on every member; a node with only the old key is excluded within three minutes of the last one");
+                    keys.areChanging()
+                            ? "do this on every member; a node with only the old key is excluded within three minutes of the last one"
+                            : "nothing; a former key connects only listed members, and \"omerta node expel PEER\" on the steward excludes one");
+            node.access().change(keys::forget);
         } else if (key.isEmpty()) {
-            if (abandonsLostHeads && node.admissions().abandonLostHeads(UNCHANGED)) {
-                details.put("abandoned", "the admissions and seals that no neighbour has sent");
+            if (node.baseWatch().isPresent() || members.membership().list() == null) {
+                beginAnew(details);
+            } else {
+                askForAppointment(isForced, details);
             }
-            node.admissions().appointmentObstacle().ifPresent(why -> {
-                throw new NodeRefusedException(UNCHANGED + ", because " + why);
-            });
-            node.access().change(() -> create(details));
         } else {
             Invite invite = InviteLink.parse(key, Instant.now());
             requireSameNetwork(invite);
-            if (node.access().get().isRevoked(invite.key().networkId()) && !isListInDoubt()) {
+            if (node.access().get().isRevoked(invite.key().networkId()) && !leadsElsewhere(invite)) {
                 throw new NodeRefusedException("the steward has revoked this invite; ask a member for a new one");
             }
-            boolean wasOut = node.access().get().isOut();
+
+            requireForceIfBack(invite, isForced);
             node.access().change(() -> take(invite, details));
-            if (wasOut) {
+            describeChoice(details);
+            if (node.connected().isEmpty()) {
                 node.connectivity().introduce(invite.bootstrap());
             }
         }
@@ -79,6 +82,21 @@ final class NodeRekey {
         return JSON.createObjectNode()
                 .put("network", node.folder().network().networkId())
                 .setAll(details);
+    }
+
+    /** Only an owner's force may undo what has become firm. */
+    private void requireForceIfBack(Invite invite, boolean isForced) {
+        boolean goesBack = StewardFile.namedBy(invite)
+                .filter(named -> node.ledger().read(own -> own.node().office().goesBack(named)))
+                .isPresent();
+        if (goesBack && !isForced) {
+            throw new NodeRefusedException(
+                    UNCHANGED
+                            + ", because this invite is from before a change of steward that this node follows. Taking it can undo"
+                            + " all that has become firm since. Ask the steward for a new invite, or add --force if the members have agreed to go back");
+        } else if (isForced && !goesBack) {
+            throw new NodeRefusedException(UNCHANGED + ", because this invite needs no --force; leave it out");
+        }
     }
 
     /** A ledger is bound to its network, and would take nothing of another. */
@@ -97,73 +115,143 @@ final class NodeRekey {
         }
     }
 
-    /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */
-    private void create(ObjectNode details) {
-        Membership former = members.membership();
-        List<PeerId> admitted = node.admissions().own().stream()
-                .filter(peer -> !former.expelled().contains(peer))
-                .toList();
-        String dropped = former.listed().stream()
-                .filter(peer -> !admitted.contains(peer) && !peer.equals(node.peerId()))
-                .map(node.names()::text)
-                .collect(Collectors.joining(", "));
+    private static NetworkKey newKey() {
         byte[] secret = new byte[NetworkKey.BYTES];
         new SecureRandom().nextBytes(secret);
-        NetworkKey key = new NetworkKey(secret);
-        keys.change(key);
-        steward.appoint(node.peerId(), key);
-        members.follow();
-        Consumer<MemberCommand> signer =
-                node.baseWatch().isPresent() ? new BaselessLists(node, ByteString.EMPTY)::sign : members::command;
-        if (former.grantMicros() > 0) {
-            signer.accept(new MemberCommand.SetGrant(former.grantMicros(), former.withoutGrant()));
+        return new NetworkKey(secret);
+    }
+
+    /** The key is stored first: after a crash in between, this can be repeated, but a term without its key would stop all invites. */
+    private void askForAppointment(boolean isForced, ObjectNode details) {
+        node.access().requireIn();
+        Membership former = members.membership();
+        if (members.isSteward(former)) {
+            throw new NodeRefusedException(UNCHANGED
+                    + ", because this node is the steward already. \"omerta node expel PEER\" excludes a member"
+                    + " under a new key, and \"omerta node expel\" alone revokes all invites");
         }
-        signer.accept(new MemberCommand.Admit(admitted));
+        if (!isForced) {
+            new V3Status(node).waits().appointmentObstacle().ifPresent(why -> {
+                throw new NodeRefusedException(UNCHANGED + ", because " + why);
+            });
+        }
+        NetworkKey before = node.folder().network();
+        NetworkKey key = newKey();
+        node.access().change(() -> {
+            keys.replace(key);
+            try {
+                members.sign(new MemberCommand.Appoint(key.networkId(), isForced), UNCHANGED);
+            } catch (NodeRefusedException refused) {
+                keys.replace(before);
+                throw refused;
+            }
+        });
+        describeChoice(details);
+        details.put(
+                        "expelled",
+                        node.names().text(former.steward().orElseThrow())
+                                + ", the former steward; \"omerta node admit\" lets it back in")
+                .put("members", "the others stay listed and get the new key; \"omerta node expel PEER\" excludes one")
+                .put("next", "send an invite to each member, for \"omerta node rekey INVITE\"");
+    }
+
+    /** A network without a ledger or member list has no witnesses to ask. Its list may be a thief's, so only a steward keeps the members. */
+    private void beginAnew(ObjectNode details) {
+        Membership former = members.membership();
+        long assumedMicros =
+                node.ledger().read(own -> own.node().history().members().grantMicros());
+        if (node.baseWatch().isEmpty() && assumedMicros == 0) {
+            throw new NodeRefusedException(
+                    UNCHANGED + ", because this node has no member list yet; connect it to a member");
+        }
+        List<PeerId> others = former.listed().stream()
+                .filter(peer -> !peer.equals(node.peerId()))
+                .toList();
+        List<PeerId> kept = members.isSteward(former) ? others : List.of();
+        NetworkKey key = newKey();
+        node.access().change(() -> {
+            keys.change(key);
+            choose(Choice.of(new Appointment(node.peerId(), key.networkId())));
+            if (node.baseWatch().isEmpty()) {
+                members.command(new MemberCommand.SetGrant(assumedMicros));
+            } else {
+                members.publish(MemberList.first(
+                        node.identity().signer(),
+                        new Sha256Hasher(),
+                        key.networkId(),
+                        kept,
+                        former.withoutGrant(),
+                        former.grantMicros(),
+                        ByteString.EMPTY));
+            }
+        });
         details.put("steward", "this node");
-        if (!admitted.isEmpty()) {
+        if (!kept.isEmpty()) {
             details.put(
-                    "admitted",
-                    members.names(admitted) + "; \"omerta node admit --undo PEER\" removes one that leaves");
+                    "admitted", members.names(kept) + "; \"omerta node admit --undo PEER\" removes one that leaves");
+        } else if (!others.isEmpty()) {
+            details.put(
+                    "no_longer_listed",
+                    members.names(others) + "; \"omerta node admit PEER...\" lists those that stay");
         }
-        if (!dropped.isEmpty()) {
-            details.put("no_longer_listed", dropped + "; \"omerta node admit PEER...\" lists those that stay");
-        }
+    }
+
+    private void choose(Choice named) {
+        Choice choice = named.at(node.ledger()
+                .read(own -> own.node().office().nextChoiceMillis(node.peer().nowMillis())));
+        steward.write(choice);
+        members.command(new MemberCommand.Follow(choice));
+        var unused = members.synced();
     }
 
     /** A node that has the key already takes only the steward. */
     private void take(Invite invite, ObjectNode details) {
-        Optional<Appointment> named = StewardFile.namedBy(invite);
+        Optional<Choice> named = StewardFile.namedBy(invite);
         boolean hasKey = invite.key().networkId().equals(node.folder().network().networkId());
-        boolean isSameList = steward.isNamedBy(invite);
-        if (isSameList
-                && (isListInDoubt()
-                        || (!hasKey
-                                && !members.membership()
-                                        .keyIds()
-                                        .contains(invite.key().networkId())))) {
+        if (steward.isNamedBy(invite)) {
             keys.replace(invite.key());
-            members.command(new MemberCommand.Follow(null)); // the neighbours send the list again
-        } else if (isSameList && !hasKey) {
-            keys.replace(invite.key());
-        } else if (!hasKey || named.isEmpty() || isSameList) {
+        } else if (!hasKey || named.isEmpty()) {
             keys.change(invite.key());
         }
-        // Without a new steward the former one is dropped too: it may be the member that is being excluded.
-        steward.write(named.orElse(null));
-        members.follow();
-        details.put(
-                "steward",
-                named.map(appointment -> node.names()
-                                .text(
-                                        isSameList
-                                                ? members.membership().steward().orElse(appointment.steward())
-                                                : appointment.steward()))
-                        .orElse(
-                                "none, because the invite names none; if the network has one, repeat this with an invite from it"));
+        named.ifPresentOrElse(
+                this::choose,
+                () -> details.put(
+                        "note",
+                        "the invite names no steward; if the network has one, repeat this with an invite from it"));
     }
 
-    private boolean isListInDoubt() {
-        return members.membership().hasConflict() || members.fork().isPresent();
+    private void describeChoice(ObjectNode details) {
+        Membership now = members.membership();
+        details.put(
+                "steward",
+                now.steward()
+                        .map(peer -> peer.equals(node.peerId())
+                                ? "this node"
+                                : node.names().text(peer))
+                        .orElse("none"));
+        if (node.baseWatch().isEmpty()) {
+            members.addWait(details);
+        }
+    }
+
+    /** Whether an invite is newer than the owner's last choice, and names another. A key that is revoked here may be the present one there. */
+    private boolean leadsElsewhere(Invite invite) {
+        Choice own = members.membership().choice();
+        return own != null
+                && own.chosenMillis() / 1_000 <= invite.createdAt().getEpochSecond()
+                && StewardFile.namedBy(invite)
+                        .filter(named -> !named.equals(own.at(0)))
+                        .isPresent()
+                && (own.chosenMillis() > 0
+                        || !node.ledger()
+                                .read(ledger -> isOnPath(
+                                        ledger, StewardFile.namedBy(invite).orElseThrow())));
+    }
+
+    private boolean isOnPath(PeerLedger ledger, Choice named) {
+        return ledger.members().appointment().equals(Optional.of(named.appointment()))
+                && (named.term() == null
+                        || ledger.node().history().roll().terms().isOnPath(named.term()));
     }
 
     /** For {@code status}. */

@@ -3,6 +3,9 @@ package io.omerta.node.service;
 import io.omerta.node.config.PeerName;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +28,22 @@ final class PeerLookup {
         return Stream.of(
                         node.members(),
                         node.ledger().read(own -> own.belief().known()),
-                        node.admissions().own(),
+                        node.ledger().read(PeerLookup::namedByOffices),
                         node.look(Peer::members).listed(),
                         node.look(Peer::members).expelled())
                 .flatMap(List::stream);
+    }
+
+    /** Those that {@code status} may name in a command although they are not listed. */
+    private static List<PeerId> namedByOffices(PeerLedger ledger) {
+        History history = ledger.node().history();
+        Stream<PeerId> cancelled = history.roll().cancelled().stream()
+                .flatMap(act ->
+                        act instanceof Fact.Admission admission ? Stream.of(admission.member()) : Stream.empty());
+        return Stream.concat(
+                        history.offices().roster() == null ? Stream.empty() : history.members().witnesses().stream(),
+                        cancelled)
+                .toList();
     }
 
     /** Also those that it knows only from the ledger. */

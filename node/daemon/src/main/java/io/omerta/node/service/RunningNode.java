@@ -28,7 +28,6 @@ import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.PeerLedger;
-import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -244,12 +243,6 @@ public final class RunningNode implements AutoCloseable {
         opened(invariants.watch(peer, LedgerWatch.PERIOD));
         opened(Company.keep(peer, mesh, neighbours));
         ledger.listen(new LimitLog(names, log));
-        ledger.listen(new V3Observer() {
-            @Override
-            public void listIgnored(String why) {
-                log.warn(why);
-            }
-        });
         migration.ifPresent(moved -> opened(moved.serve(mesh)));
     }
 

@@ -3,12 +3,13 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The commands that only the steward can run: expelling members, and handing the list over. */
+/** The commands that only the steward can run: expelling members, and handing the office over. */
 final class StewardCommands {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String NOT_EXPELLED = "nobody was expelled";
@@ -26,7 +27,7 @@ final class StewardCommands {
 
     /** @param dropsUnlisted whether the owner accepts that identities which were never admitted lose their access too */
     ObjectNode expel(List<String> named, boolean dropsUnlisted) {
-        members.requireSignable(new MemberCommand.Expel(List.of()), NOT_EXPELLED);
+        members.requireOffice(NOT_EXPELLED);
         if (named.stream().anyMatch(lookup::isSelf)) {
             throw new NodeRefusedException(
                     "the steward cannot be expelled; run \"omerta node handover PEER\", and then expel this node there");
@@ -40,21 +41,16 @@ final class StewardCommands {
                             + members.names(unlisted)
                             + ". Admit those that stay with \"omerta node admit PEER...\", and add --drop-unlisted for the rest; \"omerta node members\" shows all");
         }
-        // A full list forgets its first entries, so the named peers come last.
-        List<PeerId> all = Stream.concat(unlisted.stream().limit(Membership.MEMBERS_MAX), peers.stream())
+
+        List<PeerId> all = Stream.concat(unlisted.stream().limit(MemberList.MEMBERS_MAX), peers.stream())
                 .toList();
         List<PeerId> relays = node.meshStatus().peers().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.relay()))
                 .filter(all::contains)
                 .distinct()
                 .toList();
-        return node.admissions().expel(all, () -> {
-            List<String> keyIds = members.membership().keyIds();
+        return node.admissions().expel(() -> {
             members.sign(new MemberCommand.Expel(all), NOT_EXPELLED);
-            if (members.membership().keyIds().equals(keyIds)) {
-                throw new NodeRefusedException(
-                        NOT_EXPELLED + ", because another member list has just arrived; try again");
-            }
             return report(peers, unlisted, relays);
         });
     }
@@ -81,23 +77,29 @@ final class StewardCommands {
                         : "nothing; members get the new key when they connect, and \"omerta node status\" names those that cannot");
     }
 
-    /** A handover is final, so the successor has to show that it can continue the list. */
+    /** A handover is final, so the successor has to show that it can take the office. */
     ObjectNode handOver(String named) {
-        members.requireSignable(new MemberCommand.HandOver(node.peerId()), NOT_HANDED_OVER);
+        members.requireOffice(NOT_HANDED_OVER);
         PeerId successor = lookup.find(named);
         String name = node.names().text(successor);
         Membership list = members.membership();
         if (!list.isListed(successor)) {
             throw new NodeRefusedException(name + " is not on the member list; run \"omerta node admit\" for it first");
         }
-        if (!node.look(peer -> peer.memberNode().appointmentOf(successor)).equals(list.appointment())) {
+        if (!node.isConnected(successor)) {
             node.call(successor);
-            throw new NodeRefusedException(NOT_HANDED_OVER + ", because " + name
-                    + (node.isConnected(successor)
-                            ? " is still starting, or does not follow this member list; then it needs \"omerta node rekey INVITE\""
-                            : " is not connected; try again when it is online"));
+            throw new NodeRefusedException(
+                    NOT_HANDED_OVER + ", because " + name + " is not connected; try again when it is online");
         }
+        node.neighbourTerms().refresh();
+        node.neighbourTerms()
+                .difference(successor)
+                .or(() -> new V3Status(node).waits().otherSteward(successor))
+                .or(new V3Status(node).waits()::term)
+                .ifPresent(why -> {
+                    throw new NodeRefusedException(NOT_HANDED_OVER + ", because " + why);
+                });
         members.sign(new MemberCommand.HandOver(successor), NOT_HANDED_OVER);
-        return node.admissions().handedOver(members.describe(JSON.createObjectNode()));
+        return members.describeTerm(members.describe(JSON.createObjectNode()));
     }
 }

@@ -8,8 +8,10 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,11 +21,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** The file that names the steward whose member list a node follows: one line with its key and the network's id at the time. */
+/** The file with a node's {@link Choice}: one line with the first steward's key and the network's id at that time. After a change of
+ * steward, its term and the time of the owner's choice follow. */
 public final class StewardFile {
-    private static final Pattern LINE = Pattern.compile("\\s*(\\p{XDigit}{64})\\s+([0-9a-f]{16})\\s*");
+    private static final Pattern LINE =
+            Pattern.compile("\\s*(\\p{XDigit}{64})\\s+([0-9a-f]{16})(?:\\s+(\\p{XDigit}{64}|-)\\s+([0-9]{1,18}))?\\s*");
 
     private final Path file;
 
@@ -32,43 +35,61 @@ public final class StewardFile {
     }
 
     /**
-     * The steward that an invite names; none if its maker follows none.
+     * Whom an invite names; nobody if its maker follows none.
      *
      * @throws NodeRefusedException if this program cannot read it
      */
-    public static Optional<Appointment> namedBy(Invite invite) {
+    public static Optional<Choice> namedBy(Invite invite) {
         return invite.steward().map(encoded -> {
-            if (Appointment.CODEC.parse(encoded) instanceof Parsed.Read<Appointment> read
-                    && LINE.matcher(line(read.record())).matches()) {
-                return read.record();
+            Choice choice = Choice.CODEC.parse(encoded) instanceof Parsed.Read<Choice> read
+                    ? read.record().at(0)
+                    : Appointment.CODEC.parse(encoded) instanceof Parsed.Read<Appointment> earlier
+                            ? Choice.of(earlier.record())
+                            : null;
+            if (choice == null || !LINE.matcher(line(choice)).matches()) {
+                throw new NodeRefusedException(
+                        "this program cannot read the steward in the invite; upgrade it, or ask for another invite");
             }
-            throw new NodeRefusedException(
-                    "this program cannot read the steward in the invite; upgrade it, or ask for another invite");
+            return choice;
         });
     }
 
-    /** Whether an invite names the steward of this folder. Its key is then one of the same member list. */
+    /** Makes a node that has not started follow whom an invite names. Its owner chooses that now. */
+    void take(Choice named) {
+        write(named.term() == null ? named : named.at(System.currentTimeMillis()));
+    }
+
+    /** Whether an invite names the first steward of this folder. Its key is then one of the same members. */
     boolean isNamedBy(Invite invite) {
-        Optional<Appointment> named = namedBy(invite);
-        return named.isPresent() && named.equals(read());
+        Optional<Appointment> named = namedBy(invite).map(Choice::appointment);
+        return named.isPresent() && named.equals(read().map(Choice::appointment));
     }
 
     /** The invite with this node's steward, if it has one. */
     Invite addTo(Invite invite, Signer inviter) {
-        return read().map(appointment ->
-                        invite.withSteward(ByteString.of(Appointment.CODEC.encode(appointment)), inviter))
+        return read().map(choice -> invite.withSteward(ByteString.of(Choice.CODEC.encode(choice.at(0))), inviter))
                 .orElse(invite);
     }
 
     /** @throws NodeRefusedException if the file is there and cannot be read */
-    Optional<Appointment> read() {
+    Optional<Choice> read() {
         try {
             Matcher line = LINE.matcher(Utf8.decode(Files.readAllBytes(file)));
             if (!line.matches()) {
                 throw new NodeRefusedException(
                         file + ": expected the steward's key and the network's id; copy this file from another member");
             }
-            return Optional.of(new Appointment(PeerId.of(HexFormat.of().parseHex(line.group(1))), line.group(2)));
+            Appointment first = new Appointment(PeerId.of(HexFormat.of().parseHex(line.group(1))), line.group(2));
+            String term = line.group(3);
+            return Optional.of(
+                    term == null
+                            ? Choice.of(first)
+                            : new Choice(
+                                    first,
+                                    term.equals("-")
+                                            ? null
+                                            : Hash.of(HexFormat.of().parseHex(term)),
+                                    Long.parseLong(line.group(4))));
         } catch (NoSuchFileException none) {
             return Optional.empty();
         } catch (IOException e) {
@@ -93,25 +114,25 @@ public final class StewardFile {
         write(first);
     }
 
-    /** Names a steward under a network key. */
-    public void appoint(PeerId steward, NetworkKey key) {
-        write(new Appointment(steward, key.networkId()));
+    public void write(Appointment appointment) {
+        write(Choice.of(appointment));
     }
 
-    /** @param appointment null for none */
-    public void write(@Nullable Appointment appointment) {
+    void write(Choice choice) {
         try {
-            if (appointment != null) {
-                DurableFile.write(file, line(appointment));
-            } else if (Files.deleteIfExists(file)) {
-                DurableFile.syncFolderOf(file);
-            }
+            DurableFile.write(file, line(choice));
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
     }
 
-    private static String line(Appointment appointment) {
-        return appointment.steward().toHex() + " " + appointment.keyId() + "\n";
+    private static String line(Choice choice) {
+        Appointment first = choice.appointment();
+        Hash term = choice.term();
+        return first.steward().toHex() + " " + first.keyId()
+                + (choice.equals(Choice.of(first))
+                        ? ""
+                        : " " + (term == null ? "-" : term.toHex()) + " " + choice.chosenMillis())
+                + "\n";
     }
 }

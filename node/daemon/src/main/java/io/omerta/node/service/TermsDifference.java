@@ -16,6 +16,14 @@ final class TermsDifference {
                             + " still runs protocol v2 or v1, so it trades with this node only for free; its owner must upgrade omerta");
         }
         TermsSummary theirs = answer.get();
+        if (theirs.exchange() != own.exchange()) {
+            return Optional.of(
+                    theirs.exchange() < own.exchange()
+                            ? name
+                                    + " runs an earlier release, which cannot exchange statements with this node; its owner must upgrade omerta"
+                            : name
+                                    + " runs a later release, which cannot exchange statements with this node; upgrade omerta");
+        }
         if (own.base() == null) {
             return own.equals(theirs)
                     ? Optional.empty()

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
@@ -18,19 +19,24 @@ import org.jspecify.annotations.Nullable;
  * What a node tells others about the terms with which it runs.
  *
  * @param founding hash of the terms without the grace period
+ * @param exchange the version of its ledger's messages; 0 for release 0.5, which tells none
  * @param base null unless the network is imported; {@link NetworkTerms#NO_BASE} while the node lacks it
  */
-record TermsSummary(Hash founding, long graceDays, @Nullable Hash base) {
+record TermsSummary(
+        Hash founding,
+        long graceDays,
+        long exchange,
+        @Nullable Hash base) {
     private static final HashDomain DOMAIN = HashDomain.of("omerta.terms");
 
-    /** Release 0.5 requires three fields that are always zero. */
-    private static final StructShape SHAPE =
-            StructShape.of("TERMS_SUMMARY", "founding", "carried_from", "grace", "grace_from", "steward", "base");
+    /** Release 0.5 cannot read this, so it neither pays nor rents from this node, and its status says that their programs differ. */
+    private static final StructShape SHAPE = StructShape.of("TERMS_SUMMARY", "founding", "grace", "exchange", "base");
 
     static TermsSummary of(NetworkTerms terms) {
         return new TermsSummary(
                 new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encodeAsFounded(terms))),
                 terms.grace().days(),
+                MessageCodec.VERSION,
                 terms.isImported() ? terms.network().id() : null);
     }
 
@@ -40,14 +46,11 @@ record TermsSummary(Hash founding, long graceDays, @Nullable Hash base) {
     }
 
     byte[] encode() {
-        Value zero = new Value.Int(0);
         return CanonicalEncoder.encode(Struct.of(
                 SHAPE,
                 founding,
-                zero,
                 new Value.Int(graceDays),
-                zero,
-                Value.Bool.FALSE,
+                new Value.Int(exchange),
                 base == null ? Value.Absent.INSTANCE : base));
     }
 
@@ -57,8 +60,11 @@ record TermsSummary(Hash founding, long graceDays, @Nullable Hash base) {
                         && accepted.value() instanceof Struct read
                         && read.get("founding") instanceof Hash founding
                         && read.get("grace") instanceof Value.Int days
-                ? Optional.of(
-                        new TermsSummary(founding, days.value(), read.get("base") instanceof Hash base ? base : null))
+                ? Optional.of(new TermsSummary(
+                        founding,
+                        days.value(),
+                        read.get("exchange") instanceof Value.Int version ? version.value() : 0,
+                        read.get("base") instanceof Hash base ? base : null))
                 : Optional.empty();
     }
 }

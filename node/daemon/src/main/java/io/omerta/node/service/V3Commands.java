@@ -13,15 +13,16 @@ final class V3Commands {
     private static final Map<Class<? extends Request>, BiFunction<RunningNode, Request, JsonNode>> ANSWERS =
             Map.ofEntries(
                     on(LedgerRequests.Pay.class, (node, request) -> new V3Payments(node).pay(request)),
-                    on(LedgerRequests.Payment.class, (node, request) -> new V3Payments(node)
-                            .payment(request.session())),
+                    on(
+                            LedgerRequests.Payment.class,
+                            (node, request) -> new V3Payments(node).payment(request.session())),
                     on(LedgerRequests.Payments.class, (node, request) -> new V3Wallet(node).payments(request.from())),
                     on(LedgerRequests.Earned.class, (node, request) -> Earnings.of(node)),
                     on(LedgerRequests.Wallet.class, (node, request) -> new V3Wallet(node).answer()),
                     on(LedgerRequests.Witnesses.class, (node, request) -> new V3Witnesses(node).answer(request)),
                     on(LedgerRequests.Supply.class, (node, request) -> new V3Supply(node).supply(request)),
                     on(LedgerRequests.Audit.class, (node, request) -> new V3Supply(node).audit(request)),
-                    on(LedgerRequests.Restore.class, (node, request) -> new V3Restore(node).answer(request)),
+                    on(LedgerRequests.ForceRisk.class, (node, request) -> new V3Witnesses(node).risk(request)),
                     on(LedgerRequests.Migrate.class, V3Migration::answer));
 
     private V3Commands() {}

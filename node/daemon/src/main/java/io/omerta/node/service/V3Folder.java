@@ -4,22 +4,15 @@ import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.JointJournal;
 import io.omerta.node.database.StoreFolders;
-import io.omerta.node.identity.BootstrapPeer;
-import io.omerta.node.mesh.MeshCore;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.peer.v3.LedgerSetup;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,36 +48,16 @@ final class V3Folder {
             folder.origin().doubt();
         }
         boolean isCopy = folder.origin().isCopy();
-        Set<PeerId> known = new TreeSet<>(self.believedMicros().keySet());
-        if (isCopy && journal.isEmpty()) {
-            // The member list is lost with the journal. A rebuilt store cannot tell that it has fed one.
-            known.addAll(history.admitted(own));
-            known.addAll(neighbours());
-        }
         JointJournal.complete(own, journal, isCopy);
         if (isCopy) {
             if (repair == null) {
                 start.log().warn("this folder was copied or restored: the node fetches what it has missed");
             }
-            LedgerSetup.markRestored(own, known);
+            LedgerSetup.markRestored(own);
             own.commit();
             journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }
         folder.origin().settleWithHistory();
-    }
-
-    /** Those of its last run and of its invite, which are all that a node without journal and history knows. */
-    private List<PeerId> neighbours() throws IOException {
-        List<PeerId> peers = new ArrayList<>();
-        if (Files.exists(folder.peers())) {
-            peers.addAll(MeshCore.peersIn(Files.readAllBytes(folder.peers())));
-        }
-        for (BootstrapPeer asked : NodeSettings.bootstrap(start.config(), folder)) {
-            if (asked.peer().length() == 2 * PeerId.BYTES) {
-                peers.add(PeerId.ofHex(asked.peer()));
-            }
-        }
-        return peers;
     }
 
     private DiskStore openOrRebuild(NodeHistory history) throws IOException {
@@ -124,7 +97,6 @@ final class V3Folder {
         return "the history was damaged (" + damage + "). The node has read " + rebuilt.statements()
                 + " statements from it, and fetches the rest from its neighbours."
                 + (rebuilt.hasAllNotes() ? "" : " Trust limits that you have set may be lost.")
-                + " It may have forgotten ids of \"pay --id\", so look at \"omerta node history\" before you repeat a payment."
                 + " Check the disk, and remove " + folders.damaged() + " once the balance is right";
     }
 

@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
@@ -35,7 +36,7 @@ final class V3Metrics implements MultiCollector {
     }
 
     private MetricSnapshots read(PeerLedger ledger) {
-        LedgerReport report = LedgerReport.of(ledger, node.peer().nowMillis());
+        LedgerReport report = LedgerReport.of(ledger, List.of(), node.peer().nowMillis());
         Finality finality = report.finality();
         return new MetricSnapshots(
                 gauge("omerta_slots_undecided", "Slots without a quorum of testimony or a seal", finality.undecided()),
@@ -46,8 +47,10 @@ final class V3Metrics implements MultiCollector {
                         finality.contests().size()),
                 gauge(
                         "omerta_finality_stalled",
-                        "1 if so many witnesses are silent that nothing becomes firm",
-                        finality.isStalled() ? 1 : 0),
+                        "1 if nothing becomes firm, because too many witnesses are silent or have signed off for different terms",
+                        finality.isStalled() || report.offices().signOffs().needsForce() ? 1 : 0),
+                gauge("omerta_slots_split", "Slots that only a forced term can decide", (int)
+                        report.offices().splits()),
                 gauge("omerta_in_debt", "1 if payments of this node wait for money", report.debtMicros() > 0 ? 1 : 0),
                 byWitness(
                         "omerta_witness_slots_behind",

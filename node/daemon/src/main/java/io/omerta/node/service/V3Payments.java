@@ -117,19 +117,21 @@ final class V3Payments {
             throw new NodeRefusedException("a session has 64 hexadecimal digits, but was \"" + text + "\"");
         }
         Hash session = Hash.ofHex(text);
-        return find(session).map(payment -> describe(session, payment)).orElseGet(() -> answer(session, "failed")
-                .put("why", "this node has signed no such payment"));
+        return find(session)
+                .map(payment -> describe(session, payment))
+                .orElseGet(() -> answer(session, "failed").put("why", "this node has signed no such payment"));
     }
 
     /** A payment has no state machine, but {@code tx} finds it by the whole {@code session} of its answer. */
     void addSession(String text, ArrayNode sessions) {
         if (text.matches(SESSION)) {
-            find(Hash.ofHex(text)).ifPresent(payment -> sessions.addObject()
-                    .put("session", text)
-                    .put("transaction", "payment")
-                    .put("role", "Payer")
-                    .put("state", obstacle(payment).isEmpty() ? "PAID" : "WAITING")
-                    .put("ended", obstacle(payment).isEmpty()));
+            find(Hash.ofHex(text))
+                    .ifPresent(payment -> sessions.addObject()
+                            .put("session", text)
+                            .put("transaction", "payment")
+                            .put("role", "Payer")
+                            .put("state", obstacle(payment).isEmpty() ? "PAID" : "WAITING")
+                            .put("ended", obstacle(payment).isEmpty()));
         }
     }
 
@@ -142,7 +144,7 @@ final class V3Payments {
         return switch (payment.state()) {
             case WAITS -> Optional.of("this node lacks the money for it, and it counts as soon as enough has come in");
             case DISPLACED -> Optional.of("a rival of it has won, and this node repeats it");
-            case OPEN, COUNTS, FIRM -> Optional.empty();
+            case OPEN, COUNTS, FIRM, DUPLICATE -> Optional.empty();
         };
     }
 

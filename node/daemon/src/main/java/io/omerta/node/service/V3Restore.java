@@ -1,12 +1,7 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.api.LedgerRequests;
-import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.exchange.Download;
 import io.omerta.protocol.v3.node.LedgerNode;
-import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -34,8 +29,7 @@ final class V3Restore {
         return Stream.of(
                         node.history().repair(),
                         download()
-                                .map(text -> "this node is fetching the history, and balances are incomplete: " + text),
-                        waiting())
+                                .map(text -> "this node is fetching the history, and balances are incomplete: " + text))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -71,46 +65,6 @@ final class V3Restore {
     private static String text(Download download) {
         return download.statements() + " statements so far, up to "
                 + Instant.ofEpochMilli(download.reachedMillis()).truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    private Optional<String> waiting() {
-        return read(ledger -> {
-            if (!ledger.office().dutiesWait()) {
-                return Optional.empty();
-            }
-            return Optional.of(
-                    ledger.office().isSteward()
-                            ? "this steward was restored. It pays, but signs no member list, testimony or seal until it has heard from "
-                                    + unheard(ledger)
-                                    + ". Wait until they have been online. If there are none, or they have left for good, run \"omerta node restore"
-                                    + " --confirm\"; a payment that only they hold may then be overruled"
-                            : "this witness was restored. It pays, but testifies only once a member has answered");
-        });
-    }
-
-    private String unheard(LedgerNode ledger) {
-        List<PeerId> peers = ledger.office().unheardPeers();
-        return peers.isEmpty() ? "its members, if it has any" : new NodeMembers(node).names(peers);
-    }
-
-    /** The admin command: says what the node waits for, after the owner's confirmation if the request has one. */
-    ObjectNode answer(LedgerRequests.Restore request) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        if (request.confirm()) {
-            Optional<String> unheard =
-                    read(ledger -> ledger.office().dutiesWait() ? Optional.of(unheard(ledger)) : Optional.empty());
-            answer.put("confirmed", unheard.isPresent());
-            if (unheard.isPresent()) {
-                node.ledger().order(new LedgerCommand.ConfirmRestore());
-                // A founder that has heard nobody still lacks its first list.
-                node.admissions().found();
-                answer.put("not_heard_from", unheard.get());
-            } else {
-                answer.put("note", "this node waits for no peer's answer, so there is nothing to confirm");
-            }
-        }
-        waiting().ifPresent(why -> answer.put("waiting", why));
-        return answer;
     }
 
     private <T> T read(Function<LedgerNode, T> question) {

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.LedgerReport;
 import io.omerta.node.wallet.LedgerText;
+import io.omerta.node.wallet.OfficeReport;
+import io.omerta.node.wallet.OfficeText;
 import io.omerta.node.wallet.StatusLine;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The ledger in {@code status}. */
 final class V3Status {
@@ -16,7 +20,7 @@ final class V3Status {
         this.node = node;
     }
 
-    /** None without a base, or while the node is out of the network: nobody sends it what the member list names. */
+    /** None without a base, or while the node is out of the network: nobody sends it what a term names. */
     static List<StatusLine> lines(RunningNode node) {
         return node.baseWatch().isPresent() || node.access().get().isOut()
                 ? List.of()
@@ -24,9 +28,21 @@ final class V3Status {
     }
 
     LedgerText text() {
-        LedgerReport report =
-                node.ledger().read(ledger -> LedgerReport.of(ledger, node.peer().nowMillis()));
+        List<PeerId> peers = peers();
+        LedgerReport report = node.ledger()
+                .read(ledger -> LedgerReport.of(ledger, peers, node.peer().nowMillis()));
         return new LedgerText(report, node.peerId(), node.names()::text);
+    }
+
+    OfficeText waits() {
+        List<PeerId> peers = peers();
+        return new OfficeText(
+                node.ledger().read(ledger -> OfficeReport.of(ledger, peers)), node.peerId(), node.names()::text);
+    }
+
+    private List<PeerId> peers() {
+        return Stream.concat(node.connected().stream(), node.access().refusing().stream())
+                .toList();
     }
 
     void describe(ObjectNode status) {

@@ -52,6 +52,7 @@ final class V3Supply {
                     + " credits and can only rise; \"omerta node admit --no-grant\" admits a member without one");
         }
         if (micros > list.grantMicros() || members.isSteward(list)) {
+            members.requireOffice("the grant is unchanged");
             members.sign(new MemberCommand.SetGrant(micros), "the grant is unchanged");
         }
     }
@@ -78,10 +79,11 @@ final class V3Supply {
                 .put("owed_credits", sum(list.listed().stream().map(peer -> owedMicros(list, received, peer))))
                 .put("granted_credits", sum(received.values().stream()));
         ArrayNode rows = answer.putArray("members");
-        receivers(list, received).forEach(peer -> rows.addObject()
-                .put("peer", node.names().text(peer))
-                .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L)))
-                .put("state", standing(list, received, peer)));
+        receivers(list, received)
+                .forEach(peer -> rows.addObject()
+                        .put("peer", node.names().text(peer))
+                        .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L)))
+                        .put("state", standing(list, received, peer)));
         return answer;
     }
 
@@ -104,7 +106,7 @@ final class V3Supply {
         return Amount.text(micros.reduce(0L, Amounts::plus));
     }
 
-    /** The ledger itself caps each grant, so what is left to audit is whom the stewards have given one. */
+    /** Every member sees each grant, so what is left to audit is whom the stewards have given one. */
     ObjectNode audit(LedgerRequests.Audit request) {
         node.requireLedger("there are no grants yet");
         PeerId steward = new PeerLookup(node).find(request.peer());
@@ -119,8 +121,9 @@ final class V3Supply {
                 .objectNode()
                 .put("steward", node.names().text(steward))
                 .put("verdict", unknown.isEmpty() ? "held" : "inconclusive")
-                .put("confirmed_balance_credits", Amount.text(ledger.read(own -> own.counted()
-                        .freeMicros(steward))))
+                .put(
+                        "confirmed_balance_credits",
+                        Amount.text(ledger.read(own -> own.counted().freeMicros(steward))))
                 .put("note", "the table has the grants of all stewards");
         ArrayNode doubts = answer.putArray("doubts");
         if (!unknown.isEmpty()) {
@@ -128,10 +131,11 @@ final class V3Supply {
                     + members.names(unknown) + "; ask the steward who they are");
         }
         ArrayNode rows = answer.putArray("members");
-        receivers(list, received).forEach(peer -> rows.addObject()
-                .put("peer", node.names().text(peer))
-                .put("admitted", list.isListed(peer))
-                .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L))));
+        receivers(list, received)
+                .forEach(peer -> rows.addObject()
+                        .put("peer", node.names().text(peer))
+                        .put("admitted", list.isListed(peer))
+                        .put("paid_credits", Amount.text(received.getOrDefault(peer, 0L))));
         return answer;
     }
 }

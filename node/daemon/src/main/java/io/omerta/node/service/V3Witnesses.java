@@ -16,7 +16,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shows the witnesses, and lets the steward change them. The ledger seals what they have decided before it does. */
+/** Shows the witnesses, and lets the steward change them. New ones take over when the present ones have signed off, or by force. */
 final class V3Witnesses {
     private static final String UNCHANGED = "the witnesses are unchanged";
 
@@ -37,11 +37,17 @@ final class V3Witnesses {
                 .map(text -> lookup.isSelf(text) ? node.peerId() : lookup.find(text))
                 .distinct()
                 .toList();
-        boolean abandons = request.abandonLostHeads();
-        if (named.isEmpty() && !abandons) {
+        if (named.isEmpty() && !request.force()) {
             return describe(JsonNodeFactory.instance.objectNode());
         }
-        members.requireSignable(new MemberCommand.SetWitnesses(List.of()), UNCHANGED);
+        if (request.force()) {
+            requireSteward();
+        } else {
+            members.requireOffice(UNCHANGED);
+            new V3Status(node).waits().term().ifPresent(why -> {
+                throw new NodeRefusedException(UNCHANGED + ", because " + why);
+            });
+        }
         List<PeerId> next = named.isEmpty()
                 ? withSteward(listedOf(present()))
                 : request.replace() ? replacing(named) : withSteward(named);
@@ -51,25 +57,36 @@ final class V3Witnesses {
                         .filter(peer -> !named.contains(peer) && !next.contains(peer))
                         .toList()
                 : List.of();
-        return change(new MemberCommand.SetWitnesses(next, spares), abandons);
+        return change(new MemberCommand.SetWitnesses(next, spares, request.force()));
     }
 
-    private ObjectNode change(MemberCommand.SetWitnesses command, boolean abandons) {
-        List<PeerId> next = command.witnesses();
-        boolean isLost = abandons
-                ? node.admissions().abandonLostHeads(UNCHANGED)
-                : ledger.read(own -> own.node().office().listWarning().isPresent());
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        if (abandons && isLost) {
-            answer.put(
-                    "abandoned",
-                    "the admissions and seals that no neighbour has sent; \"omerta node supply\" shows who lacks a grant");
-        } else if (isLost) {
+    private void requireSteward() {
+        node.access().requireIn();
+        members.otherSteward(members.membership()).ifPresent(why -> {
+            throw new NodeRefusedException(UNCHANGED + ", because " + why);
+        });
+    }
+
+    /** What a forced term of this node could undo, for its owner to read first. */
+    ObjectNode risk(LedgerRequests.ForceRisk request) {
+        node.requireLedger("there are no witnesses yet");
+        if (!request.appoints()) {
+            requireSteward();
+        }
+        if (!ledger.read(PeerLedger::needsForce)) {
             throw new NodeRefusedException(
-                    UNCHANGED
-                            + ", because this node lacks statements that the member list names; \"omerta node status\" gives the next step");
-        } else if (next.equals(present())) {
-            return describe(answer.put("note", UNCHANGED + (abandons ? ", and no head is lost" : "")));
+                    "nothing was changed, because --force is not needed: enough witnesses are connected to sign off, and nothing waits for it. Leave it out");
+        }
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("can_undo", new V3Status(node).waits().risk(request.appoints()));
+    }
+
+    private ObjectNode change(MemberCommand.SetWitnesses command) {
+        List<PeerId> next = command.witnesses();
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        if (!command.isForced() && next.equals(present())) {
+            return describe(answer.put("note", UNCHANGED));
         }
         members.sign(command, UNCHANGED);
         answer.put("member_list", members.summary(members.membership()));
@@ -81,9 +98,8 @@ final class V3Witnesses {
         return describe(answer);
     }
 
-    /** A list that waits for its heads has other witnesses than those in force, and the next list continues it. */
     private List<PeerId> present() {
-        return ledger.read(own -> own.node().office().newestWitnesses());
+        return ledger.read(own -> own.node().history().members().witnesses());
     }
 
     private List<PeerId> listedOf(List<PeerId> peers) {
@@ -143,6 +159,7 @@ final class V3Witnesses {
                 .put("testimonies_needed", finality.quorum())
                 .put("undecided_slots", finality.undecided())
                 .put("unsealed_slots", finality.unsealed());
+        members.addWait(answer);
         finality.contests().stream().map(text::contest).forEach(answer.putArray("contested")::add);
         ArrayNode rows = answer.putArray("witnesses");
         for (Finality.Witness witness : finality.witnesses()) {

@@ -122,8 +122,12 @@ public final class AccountStatement {
             case OPEN -> "an open lock of " + Amount.text(transfer.amountMicros());
             case COUNTS -> TransferText.reason(transfer) + "; not firm yet";
             case FIRM -> TransferText.reason(transfer);
-            case WAITS, DISPLACED -> TransferText.reason(transfer) + " (" + Amount.text(TransferText.micros(transfer))
-                    + "); " + TransferText.state(transfer);
+            case DUPLICATE ->
+                TransferText.reason(transfer) + " (" + Amount.text(transfer.amountMicros()) + "); "
+                        + TransferText.state(transfer);
+            case WAITS, DISPLACED ->
+                TransferText.reason(transfer) + " (" + Amount.text(TransferText.micros(transfer)) + "); "
+                        + TransferText.state(transfer);
         };
     }
 

@@ -23,6 +23,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,9 @@ public final class HistoryJson {
             json.writeNumberField("fee", history.terms().feeMicros());
             json.writePOJOField("base", base(history.terms().base()));
             json.writePOJOField("members", members(history.members()));
+            json.writePOJOField(
+                    "terms",
+                    history.offices().path().stream().map(HistoryJson::term).toList());
             json.writePOJOField("ledger", ledger(history.ledger()));
             json.writePOJOField("firm", ledger(history.firm()));
             json.writeArrayFieldStart("statements");
@@ -73,17 +77,19 @@ public final class HistoryJson {
         }
         ObjectNode json = JSON.createObjectNode();
         ArrayNode accounts = json.putArray("accounts");
-        base.accounts().forEach(opening -> accounts.addObject()
-                .put("account", opening.account().toHex())
-                .put("balance", opening.balanceMicros())
-                .put("grant_had", opening.grantHadMicros()));
+        base.accounts()
+                .forEach(opening -> accounts.addObject()
+                        .put("account", opening.account().toHex())
+                        .put("balance", opening.balanceMicros())
+                        .put("grant_had", opening.grantHadMicros()));
         ArrayNode locks = json.putArray("locks");
-        base.locks().forEach(open -> locks.addObject()
-                .put("id", open.lock().id().toHex())
-                .put("account", open.lock().account().toHex())
-                .put("payee", open.lock().payee().toHex())
-                .put("amount", open.lock().amountMicros())
-                .put("paid", open.paidMicros()));
+        base.locks()
+                .forEach(open -> locks.addObject()
+                        .put("id", open.lock().id().toHex())
+                        .put("account", open.lock().account().toHex())
+                        .put("payee", open.lock().payee().toHex())
+                        .put("amount", open.lock().amountMicros())
+                        .put("paid", open.paidMicros()));
         return json;
     }
 
@@ -119,28 +125,75 @@ public final class HistoryJson {
     }
 
     private static ObjectNode statement(Kind kind, Fact fact) {
-        if (fact instanceof Fact.Entry entry) {
-            return begin("entry", fact).setAll(entry(entry));
-        } else if (fact instanceof Fact.Outcome outcome) {
-            return begin("outcome", fact)
-                    .put("kind", kind == Kind.RELEASE ? "release" : "closing")
-                    .put("total", outcome.totalMicros())
-                    .set("lock", entry(outcome.lock()));
-        } else if (fact instanceof Fact.Testimony testimony) {
-            return begin("testimony", fact)
-                    .put("witness", testimony.witness().toHex())
-                    .set("ids", ids(testimony.ids()));
-        } else if (fact instanceof Fact.Admission admission) {
-            return act("admission", admission)
-                    .put("member", admission.member().toHex())
-                    .put("grant", admission.grantMicros());
-        } else if (fact instanceof Fact.Addition addition) {
-            return act("addition", addition)
-                    .put("member", addition.member().toHex())
-                    .put("total", addition.totalMicros());
-        }
-        Fact.Seal seal = (Fact.Seal) fact;
-        return act("seal", seal).set("ids", ids(seal.ids()));
+        return switch (fact) {
+            case Fact.Entry entry -> begin("entry", fact).setAll(entry(entry));
+            case Fact.Outcome outcome ->
+                begin("outcome", fact)
+                        .put("kind", kind == Kind.RELEASE ? "release" : "closing")
+                        .put("total", outcome.totalMicros())
+                        .set("lock", entry(outcome.lock()));
+            case Fact.Testimony testimony ->
+                begin("testimony", fact)
+                        .put("witness", testimony.witness().toHex())
+                        .put("term", hex(testimony.term()))
+                        .set("ids", ids(testimony.ids()));
+            case Fact.Admission admission ->
+                act("admission", admission)
+                        .put("member", admission.member().toHex())
+                        .put("grant", admission.grantMicros());
+            case Fact.Addition addition ->
+                act("addition", addition)
+                        .put("member", addition.member().toHex())
+                        .put("total", addition.totalMicros());
+            case Fact.Removal removal ->
+                act("removal", removal).put("member", removal.member().toHex()).put("expels", removal.isExpulsion());
+            case Fact.KeyChange change ->
+                act("key-change", change).put("key", change.key().id());
+            case Fact.Seal seal -> act("seal", seal).set("ids", ids(seal.ids()));
+            case Fact.Roster list ->
+                begin("member-list", fact).put("number", list.number()).set("members", peers(list.listed()));
+            case Fact.Term term ->
+                needing("term", term).put("signer", term.signer().toHex()).setAll(term(term));
+            case Fact.SignOff off ->
+                needing("sign-off", off)
+                        .put("witness", off.witness().toHex())
+                        .put("term", hex(off.successor()))
+                        .put("whole", off.isWhole())
+                        .set("ids", ids(off.ids()));
+            case Fact.Opening opening ->
+                needing("opening", opening)
+                        .put("steward", opening.steward().toHex())
+                        .put("term", hex(opening.term()))
+                        .set("pinned", ids(opening.pinned()));
+            case Fact.Follow follow ->
+                begin("follow", fact)
+                        .put("member", follow.member().toHex())
+                        .put("term", hex(follow.term()))
+                        .put("chosen", follow.chosenMillis());
+        };
+    }
+
+    private static ObjectNode term(Fact.Term term) {
+        return JSON.createObjectNode()
+                .put("id", hex(term.id()))
+                .put("prev", hex(term.previous()))
+                .put("steward", term.steward().toHex())
+                .put("forced", term.isForced())
+                .set("witnesses", peers(term.witnesses()));
+    }
+
+    private static ObjectNode needing(String type, Fact.OfOffice fact) {
+        return begin(type, fact)
+                .set(
+                        "needs",
+                        ids(Stream.concat(fact.needs().offices().stream(), fact.needs().money().stream())
+                                .toList()));
+    }
+
+    private static ArrayNode peers(List<PeerId> peers) {
+        ArrayNode json = JSON.createArrayNode();
+        peers.forEach(peer -> json.add(peer.toHex()));
+        return json;
     }
 
     private static ObjectNode entry(Fact.Entry entry) {
@@ -153,7 +206,8 @@ public final class HistoryJson {
                 .put("amount", 0)
                 .put("due", 0)
                 .put("lock", "")
-                .putNull("repeats");
+                .putNull("repeats")
+                .put("request", entry instanceof Fact.Payment payment ? hex(payment.request()) : null);
         if (entry instanceof Fact.Payment payment) {
             return json.put("kind", "pay").put("payee", payment.payee().toHex()).put("amount", payment.amountMicros());
         } else if (entry instanceof Fact.Lock lock) {
@@ -168,7 +222,10 @@ public final class HistoryJson {
     }
 
     private static ObjectNode act(String type, Fact.StewardAct act) {
-        return begin(type, act).put("steward", act.steward().toHex()).put("prev", hex(act.previous()));
+        return begin(type, act)
+                .put("steward", act.steward().toHex())
+                .put("prev", hex(act.previous()))
+                .put("witnessed", act.isWitnessed());
     }
 
     private static ObjectNode begin(String type, Fact fact) {

@@ -1,6 +1,5 @@
 package io.omerta.node.wallet;
 
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.peer.v3.Finality;
 import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.v3.ledger.Fact;
@@ -35,9 +34,8 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
             lines.add(StatusLine.item(
                     "contested", contests.size() - LISTED_MAX + " more slots; \"omerta node witnesses\" lists them"));
         }
-        Stream.of(report.listWarning().map(this::withCommand), silence(), debt())
-                .flatMap(Optional::stream)
-                .forEach(text -> lines.add(StatusLine.warning(text)));
+        lines.addAll(offices().lines());
+        Stream.of(silence(), debt()).flatMap(Optional::stream).forEach(text -> lines.add(StatusLine.warning(text)));
         report.floods().forEach((signer, count) -> lines.add(StatusLine.warning(flood(signer, count))));
         finality().witnesses().forEach(witness -> doubleTestimony(witness).ifPresent(lines::add));
         repeats().ifPresent(text -> lines.add(StatusLine.note(text)));
@@ -51,8 +49,8 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
     private String summary() {
         if (report.isFetching()) {
             return "incomplete; the node is fetching statements from its neighbours";
-        } else if (report.listWarning().isPresent()) {
-            return "incomplete; the node lacks statements that the member list names";
+        } else if (report.offices().lags()) {
+            return "incomplete; the node lacks statements that a newer term names";
         }
         int undecided = finality().undecided();
         List<PeerId> late = finality().witnesses().stream()
@@ -115,9 +113,8 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
         return candidate instanceof Fact.Repeat repeat ? "a repeat of " + statement(repeat.origin()) : "a top-up";
     }
 
-    private String withCommand(String listWarning) {
-        return listWarning + ". If none has, they must be given up. "
-                + stewardRuns("omerta node witnesses --abandon-lost-heads");
+    public OfficeText offices() {
+        return new OfficeText(report.offices(), self, names);
     }
 
     private Optional<String> silence() {
@@ -132,18 +129,14 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
                         ? ", so nothing becomes firm. Trade goes on within the providers' limits"
                         : "");
         if (silent.contains(steward)) {
-            return Optional.of(
-                    fact + ". Without the steward " + name(steward)
-                            + " nothing is sealed and nobody is admitted. If it has left for good, agree on a member that runs"
-                            + " \"omerta node rekey\" to become the steward; the others then run \"omerta node rekey INVITE\" with its invite");
+            return Optional.of(fact + ". Without the steward " + name(steward)
+                    + " nothing is sealed and nobody is admitted. If it has left for good, "
+                    + OfficeText.appoint(finality().isStalled()));
         }
-        return Optional.of(fact + ". " + stewardRuns("omerta node witnesses --replace " + ids(silent)));
-    }
-
-    private String stewardRuns(String command) {
-        return report.newestSteward().equals(self)
-                ? "Run \"" + command + "\""
-                : "Ask the steward " + name(report.newestSteward()) + " to run \"" + command + "\"";
+        return Optional.of(fact + ". "
+                + offices()
+                        .stewardRuns("omerta node witnesses " + (finality().isStalled() ? "--force " : "")
+                                + "--replace " + OfficeText.ids(silent)));
     }
 
     private Optional<String> debt() {
@@ -159,7 +152,7 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
         return name(signer) + " has signed " + statements + " statements in a day, which every member must store. "
                 + (signer.equals(self)
                         ? "Check the programs that use this node"
-                        : "Ask its owner why, since only \"omerta node expel " + ids(List.of(signer))
+                        : "Ask its owner why, since only \"omerta node expel " + OfficeText.ids(List.of(signer))
                                 + "\" on the steward stops it");
     }
 
@@ -176,7 +169,9 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
                 + (witness.peer().equals(finality().steward())
                         ? "Without a restore, the members should choose another steward"
                         : "Without a restore: "
-                                + stewardRuns("omerta node witnesses --replace " + ids(List.of(witness.peer()))));
+                                + offices()
+                                        .stewardRuns("omerta node witnesses --replace "
+                                                + OfficeText.ids(List.of(witness.peer()))));
         boolean isOpen = finality().contests().stream()
                 .flatMap(contest -> contest.rivals().stream())
                 .anyMatch(rival -> rival.fact().id().equals(proof.candidate()));
@@ -203,11 +198,6 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
 
     private String named(List<PeerId> peers) {
         return joined(peers.stream().map(this::name));
-    }
-
-    /** Names differ between nodes, so a command for another node has ids. */
-    private static String ids(List<PeerId> peers) {
-        return peers.stream().map(peer -> ShortPeerId.of(peer).hex()).collect(Collectors.joining(" "));
     }
 
     private static String brief(Hash id) {

@@ -19,6 +19,7 @@ public final class TransferText {
     public static long micros(Transfer transfer) {
         return switch (transfer.state()) {
             case OPEN -> transfer.signedMicros();
+            case DUPLICATE -> 0;
             case DISPLACED -> transfer.lease() == null ? transfer.amountMicros() : 0;
             case WAITS, COUNTS, FIRM -> transfer.paidMicros() + transfer.waitingMicros();
         };
@@ -43,7 +44,7 @@ public final class TransferText {
         }
         return switch (transfer.state()) {
             case OPEN -> "nothing signed yet," + rate;
-            case DISPLACED, WAITS -> "a rental" + rate;
+            case DISPLACED, DUPLICATE, WAITS -> "a rental" + rate;
             case COUNTS, FIRM -> "nothing was served," + rate;
         };
     }
@@ -51,6 +52,7 @@ public final class TransferText {
     public static String state(Transfer transfer) {
         return switch (transfer.state()) {
             case DISPLACED -> "contested: a rival has won";
+            case DUPLICATE -> "pays nothing: an earlier payment has the same id";
             case WAITS -> "waits: the payer lacks the money";
             case OPEN -> "goes on";
             case COUNTS -> "counts";

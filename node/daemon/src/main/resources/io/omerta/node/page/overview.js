@@ -109,7 +109,7 @@ function drawEarnings(now) {
 
 /** @param {Overview} now */
 function drawHealth(now) {
-  const {troubles, warnings, connection, peers_connected: online} = now.status;
+  const {troubles, warnings, notes = [], connection, peers_connected: online} = now.status;
   const {image} = now.owner;
   const hasNoImage = image.state === 'failed';
   /** @param {string} grade @returns {(message: string) => Element} */
@@ -127,7 +127,7 @@ function drawHealth(now) {
   ].filter(Boolean);
   show('health',
     element('h2', {}, found.length > 0 ? 'Needs attention' : 'Status'),
-    element('ul.list', {}, found.length > 0 ? found : finding('good', 'Nothing is wrong.')),
+    element('ul.list', {}, found.length > 0 ? found : finding('good', 'Nothing is wrong.'), notes.map(graded('note'))),
     element('p', {}, element('a', {href: '#members'}, online > 0 ? `${count(online, 'other computer')} online` : 'No other computer online')));
 }
 

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{short_id: string, name: string, listed: boolean, connected: boolean, expelled: boolean}} Member
- * @typedef {{short_id: string, steward: string, listed: boolean, offer: string, troubles: string[], warnings: string[],
+ * @typedef {{short_id: string, steward: string, listed: boolean, offer: string, troubles: string[], warnings: string[], notes?: string[],
  *   connection: string[], peers_connected: number, version: string, port: number, network: string, pricing?: string}} Status
  * @typedef {{day: string, seconds_lent: number, seconds_used: number}} Day
  * @typedef {{vm: string, direction: string, short_id: string, name: string, since: string, seconds: number, credits: string,

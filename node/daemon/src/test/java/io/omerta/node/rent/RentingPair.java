@@ -160,7 +160,7 @@ final class RentingPair implements AutoCloseable {
         new RentalState(folder, rented, 3_600).save();
         start(PROVIDER);
         start(CONSUMER);
-        orderProvider(new MemberCommand.SetGrant(GRANT_MICROS, List.of()).toInput());
+        orderProvider(new MemberCommand.SetGrant(GRANT_MICROS).toInput());
         orderProvider(new MemberCommand.Admit(List.of(id(CONSUMER))).toInput());
         await(() -> new LiveLedger(peers[CONSUMER]).read(own -> own.node().spendableMicros() > 0));
         assertEquals("", ask(id(CONSUMER), reservation(session, price)).refusal());

@@ -10,6 +10,7 @@ import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
@@ -157,12 +158,18 @@ public final class CrashScript {
                                 .filter(id -> history.ledger().account(id).grantMicros() > 0)
                                 .sorted()
                                 .toList(),
-                        "the journal's member list and the store's admissions");
+                        "the members and their grants");
                 assertEquals(
                         V3Network.GRANT_MICROS + 500_000L * payments * (payments + 1),
                         history.ledger().balanceMicros(PAYEE));
                 assertEquals(payments, history.ledger().account(ann.peerId()).length());
-                assertEquals(1, history.heads(ann.peerId()).size(), "the steward's chain has forked");
+                List<Boolean> chains = history.heads(ann.peerId()).stream()
+                        .map(head -> history.fact(head) instanceof Fact.StewardAct act && act.isWitnessed())
+                        .toList();
+                assertEquals(
+                        chains.stream().distinct().toList(),
+                        chains,
+                        "the steward's chain of admissions or that of seals has forked");
                 assertEquals(List.of(), own.checkInvariants());
                 return true;
             });

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static io.omerta.node.service.V3Network.GRANT_MICROS;
+import static io.omerta.node.service.V3Network.digest;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.wire.Hash;
@@ -86,10 +88,6 @@ class DamagedHistoryIT {
         }
     }
 
-    private static Hash digest(RunningNode node) {
-        return node.ledger().read(ledger -> ledger.node().archive().digest());
-    }
-
     private Path largest(String part) throws IOException {
         try (Stream<Path> files = Files.list(DiskStore.folderIn(folder.root()))) {
             return files.filter(file -> file.getFileName().toString().contains(part))
@@ -130,9 +128,7 @@ class DamagedHistoryIT {
     }
 
     private List<String> warnings(String words) {
-        return NodeWarnings.of(ann).stream()
-                .filter(text -> text.contains(words))
-                .toList();
+        return net.warnings(ann, words);
     }
 
     @Test
@@ -280,7 +276,8 @@ class DamagedHistoryIT {
                 "origin history journal.history"
             })
     void aStewardThatHasLostAFileWithItsMarkCountsAsRestored(String lost) throws Exception {
-        ann.admissions().admit(List.of(CrashScript.PAYEE), false, false);
+        // The history can give the journal its last entry again, so it needs two.
+        ann.command(new SessionCommand.Record(ArchivedChainIT.routine(0)).toInput());
         payAndStop();
         net.stop(bob);
         for (String name : lost.split(" ", -1)) {
@@ -291,7 +288,7 @@ class DamagedHistoryIT {
         assertEquals(lost.startsWith("journal "), finding("journal").contains("it is missing"));
         ann = net.start("ann");
 
-        assertEquals(1, warnings("this steward was restored").size(), NodeWarnings.of(ann)::toString);
+        assertEquals(1, warnings("this steward was restored").size(), warnings("")::toString);
     }
 
     @Test

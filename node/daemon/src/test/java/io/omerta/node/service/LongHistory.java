@@ -67,7 +67,7 @@ final class LongHistory {
             };
             Hash head = ledger.node().history().heads(steward.id).get(0);
             for (Identity account : accounts.subList(1, accounts.size())) {
-                head = give(steward.author.admission(head, account.id, V3Network.GRANT_MICROS));
+                head = give(steward.author.firstAdmission(head, account.id, V3Network.GRANT_MICROS));
             }
             List<Hash> unsealed = new ArrayList<>();
             for (int made = 0; made < statements; made += 2) {

@@ -100,7 +100,7 @@ class MemberListFoldersIT {
                             List.of("waiting", "running", "machines", "machines_coming", "settled", "credits_at_most"));
                 }
                 job.withObjectProperty("filter").remove("exclude_ignored"); // what Git ignores stays home in every job
-                assertHas(job, today.get(i), "job " + i);
+                StoredFolders.assertHas(job, today.get(i), "job " + i);
             }
             assertEquals("beta fast\n", result(today.get(0), "logs/1.1.out"));
             assertEquals("hello\n", result(today.get(0), "1/out"));
@@ -145,22 +145,6 @@ class MemberListFoldersIT {
         assertEquals("51d5cf4f510b681ac533fcfa2cc3450576be97a15c82031efd96bb3c9ee738d6", hashAt(node, 14));
         assertEquals(
                 MEMBER_LIST, new NodeMembers(node).table().path("member_list").asText());
-    }
-
-    /** Later releases may add fields. */
-    private static void assertHas(JsonNode stored, JsonNode today, String place) {
-        if (stored.isObject()) {
-            stored.properties()
-                    .forEach(field ->
-                            assertHas(field.getValue(), today.path(field.getKey()), place + "/" + field.getKey()));
-        } else if (stored.isArray()) {
-            assertEquals(stored.size(), today.size(), place);
-            for (int i = 0; i < stored.size(); i++) {
-                assertHas(stored.get(i), today.get(i), place + "/" + i);
-            }
-        } else {
-            assertEquals(stored.asText(), today.asText(), place);
-        }
     }
 
     private static String result(JsonNode job, String file) throws IOException {

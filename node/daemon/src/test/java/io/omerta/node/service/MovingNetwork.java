@@ -164,11 +164,18 @@ final class MovingNetwork implements AutoCloseable, HostClock {
 
     /** The node's history, after the independent checker has computed the same balances from it. */
     JsonNode checked(String name) throws IOException, InterruptedException {
-        assertEquals(
-                List.of(), node(name).ledger().readSynced(own -> own.readings().checkSums()));
         statement(name);
-        Path export = root.resolve(name + ".json");
-        try (FolderHistory history = FolderHistory.read(folder(name));
+        return check(node(name), root.resolve(name + ".json"));
+    }
+
+    /** The same for any node, with the file for its export. */
+    static JsonNode check(RunningNode node, Path export) throws IOException, InterruptedException {
+        assertEquals(List.of(), node.ledger().readSynced(own -> own.readings().checkSums()));
+        return check(node.folder(), export);
+    }
+
+    static JsonNode check(NodeFolder folder, Path export) throws IOException, InterruptedException {
+        try (FolderHistory history = FolderHistory.read(folder);
                 OutputStream out = Files.newOutputStream(export)) {
             history.writeJson(out, () -> {});
         }

@@ -58,7 +58,7 @@ class PayOutcomeIT {
         ledger.listen(new V3Observer() {
             @Override
             public void taken(Statement statement) {
-                bob.peer().book().ofLedger().listIgnored("a list of a newer program");
+                bob.peer().book().ofLedger().membersChanged();
             }
         });
 

@@ -134,9 +134,10 @@ class Release05FoldersIT {
         JsonNode shown = shown(network, name, "history");
         JsonNode today = JSON.readTree(out.toByteArray());
         assertFalse(shown.required("statements").isEmpty());
-        for (String part : List.of("statements", "ledger", "firm", "members", "base")) {
+        for (String part : List.of("ledger", "firm", "members", "base")) {
             assertEquals(shown.required(part), today.required(part), part);
         }
+        StoredFolders.assertHas(shown.required("statements"), today.required("statements"), "statements");
     }
 
     @Test
@@ -262,5 +263,16 @@ class Release05FoldersIT {
 
     private NodeFolder folder(String network, String name) {
         return new NodeFolder(stored.resolve(network).resolve(name));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v3, ann", "v3, cat", "v3, dan", "migrated, ann", "migrated, cat"})
+    void aStoredLedgerIsWhatItsStatementsGiveBeforeAndAfterTheFirstStart(String network, String name) throws Exception {
+        NodeFolder folder = folder(network, name);
+        StoredFolders.assertRecomputes(folder);
+        resume(network, folder).close();
+        StoredFolders.assertRecomputes(folder);
+        JsonNode today = MovingNetwork.check(folder, stored.resolve("export.json"));
+        assertEquals(shown(network, name, "history").required("members"), today.required("members"));
     }
 }

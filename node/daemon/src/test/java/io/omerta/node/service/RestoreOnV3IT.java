@@ -1,13 +1,13 @@
 package io.omerta.node.service;
 
 import static io.omerta.node.service.V3Network.GRANT_MICROS;
+import static io.omerta.node.service.V3Network.isFirm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreDump;
@@ -94,11 +94,9 @@ class RestoreOnV3IT {
         bob = restore(backup, "bob again");
         assertTrue(bob.look(peer -> peer.chain().firstHeight()) > ChainGap.SKIPPED);
         pay(bob, annId, 20);
-        JsonNode answer = net.ask(bob, "restore", "confirm", true);
+        assertEquals(List.of(), net.warnings(bob, "restored"));
         ann = net.start("ann");
 
-        assertFalse(answer.path("confirmed").asBoolean());
-        assertTrue(answer.path("note").asText().endsWith("nothing to confirm"));
         net.awaitBalance(ann, annId, GRANT_MICROS + 50 * CREDIT);
         net.awaitBalance(bob, annId, GRANT_MICROS + 50 * CREDIT);
         assertRuns(bob);
@@ -139,14 +137,14 @@ class RestoreOnV3IT {
 
         RunningNode alone = net.start("ann again");
 
-        assertEquals(1, warnings(alone, "this steward was restored").size());
+        assertEquals(1, net.warnings(alone, "this steward was restored").size());
         assertThrows(
                 NodeRefusedException.class, () -> alone.admissions().admit(List.of(CrashScript.PAYEE), false, true));
         return alone;
     }
 
     @Test
-    void aStewardThatKnowsOnlyAnAddressSignsNoListUntilItHasMetAMember() throws Exception {
+    void aStewardThatKnowsOnlyAnAddressAdmitsNobodyUntilItHasMetAMember() throws Exception {
         Path keys = Files.createDirectory(root.resolve("keys"));
         for (String name : List.of("identity.key", "network.key", "terms")) {
             Files.copy(net.folder("ann").root().resolve(name), keys.resolve(name));
@@ -159,11 +157,11 @@ class RestoreOnV3IT {
 
         RunningNode alone = net.start("ann again");
 
-        assertEquals(1, warnings(alone, "this steward was restored").size());
+        assertEquals(1, net.warnings(alone, "this steward was restored").size());
         assertThrows(
                 NodeRefusedException.class, () -> alone.admissions().admit(List.of(CrashScript.PAYEE), false, true));
         bob = net.start("bob");
-        TestNodes.await(() -> warnings(alone, "restored").isEmpty());
+        TestNodes.await(() -> net.warnings(alone, "restored").isEmpty());
         alone.admissions().admit(List.of(CrashScript.PAYEE), false, true);
         net.awaitBalance(bob, CrashScript.PAYEE, GRANT_MICROS);
     }
@@ -192,10 +190,10 @@ class RestoreOnV3IT {
             NodeBackup.write(other.folder("first"), backup, null, null, warning -> {});
             NodeBackup.restore(backup, other.folder("founder"), List.of(), null, null, null);
             RunningNode founder = other.start("founder");
-            assertEquals(1, warnings(founder, "this steward was restored").size());
+            assertEquals(1, net.warnings(founder, "this steward was restored").size());
 
             RunningNode member = other.join("member");
-            TestNodes.await(() -> warnings(founder, "restored").isEmpty());
+            TestNodes.await(() -> net.warnings(founder, "restored").isEmpty());
             founder.admissions().admit(List.of(member.peerId()), false, true);
 
             other.awaitBalance(member, member.peerId(), GRANT_MICROS);
@@ -204,21 +202,30 @@ class RestoreOnV3IT {
     }
 
     @Test
-    void aStewardThatHasOnlyItsKeyFoundsAgainOnItsOwnersWord() throws Exception {
+    void aStewardThatHasOnlyItsKeyGoesOnAloneOnlyByForce() throws Exception {
         RunningNode alone = stewardFromItsKey();
+        Hash payment = pay(alone, CrashScript.PAYEE, 5);
+        assertFalse(isFirm(alone, payment));
 
-        new V3Restore(alone).answer(new LedgerRequests.Restore(true));
+        net.ask(alone, "witnesses", "force", true);
 
-        net.awaitBalance(alone, annId, GRANT_MICROS);
+        assertTrue(isFirm(alone, payment));
+        assertEquals(List.of(), net.warnings(alone, "restored"));
+        alone.admissions().admit(List.of(CrashScript.PAYEE), false, true);
+        bob = net.start("bob");
+        for (RunningNode each : List.of(alone, bob)) {
+            net.awaitBalance(each, bobId, GRANT_MICROS + 30 * CREDIT);
+            net.awaitBalance(each, CrashScript.PAYEE, GRANT_MICROS + 5 * CREDIT);
+        }
     }
 
     @Test
-    void aStewardThatHasOnlyItsKeySignsNoListUntilItsInviterHasAnswered() throws Exception {
+    void aStewardThatHasOnlyItsKeyAdmitsNobodyUntilItsInviterHasAnswered() throws Exception {
         RunningNode alone = stewardFromItsKey();
 
         bob = net.start("bob");
         net.awaitBalance(alone, bobId, GRANT_MICROS + 30 * CREDIT);
-        TestNodes.await(() -> warnings(alone, "restored").isEmpty());
+        TestNodes.await(() -> net.warnings(alone, "restored").isEmpty());
         alone.admissions().admit(List.of(CrashScript.PAYEE), false, true);
         net.awaitBalance(bob, CrashScript.PAYEE, GRANT_MICROS);
     }
@@ -232,32 +239,23 @@ class RestoreOnV3IT {
 
         Hash payment = pay(alone, bobId, 5);
 
-        assertEquals(1, warnings(alone, "this steward was restored").size());
+        assertEquals(1, net.warnings(alone, "this steward was restored").size());
         assertFalse(isFirm(alone, payment));
         assertTrue(assertThrows(
                         NodeRefusedException.class,
                         () -> alone.admissions().admit(List.of(CrashScript.PAYEE), false, true))
                 .getMessage()
-                .contains("restore --confirm"));
-        assertTrue(net.ask(alone, "restore", "confirm", true).path("confirmed").asBoolean());
+                .contains("was restored"));
+        assertTrue(net.warnings(alone, "restored").getFirst().contains("omerta node witnesses --force"));
+        net.ask(alone, "witnesses", "force", true);
         assertTrue(isFirm(alone, payment));
-        assertEquals(List.of(), warnings(alone, "restored"));
+        assertEquals(List.of(), net.warnings(alone, "restored"));
 
         net.stop(alone);
         RunningNode heard = restore(backup, "ann once more");
         net.start("bob");
-        TestNodes.await(() -> warnings(heard, "restored").isEmpty());
+        TestNodes.await(() -> net.warnings(heard, "restored").isEmpty());
         assertTrue(isFirm(heard, pay(heard, bobId, 5)));
-    }
-
-    private static boolean isFirm(RunningNode at, Hash payment) {
-        return at.ledger().read(ledger -> ledger.node().history().firm().counts(payment));
-    }
-
-    private static List<String> warnings(RunningNode node, String word) {
-        return NodeWarnings.of(node).stream()
-                .filter(text -> text.contains(word))
-                .toList();
     }
 
     @Test
@@ -327,7 +325,7 @@ class RestoreOnV3IT {
 
             assertEquals(Arrays.equals(dump, notes) ? 0 : GRANT_MICROS + 11 * CREDIT, net.balanceMicros(bob, annId));
             assertTrue(bob.ledger().<Boolean>read(ledger -> ledger.readings().hasOwnLimit(annId)));
-            assertEquals(List.of(), warnings(bob, "damaged"));
+            assertEquals(List.of(), net.warnings(bob, "damaged"));
             net.stop(bob);
         }
     }

@@ -1,5 +1,9 @@
 package io.omerta.node.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
@@ -15,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
@@ -63,5 +68,29 @@ final class StoredFolders {
                 null,
                 clock,
                 new EventLog(System.err, ConfigKey.LogLevel.ERROR, ConfigKey.LogFormat.TEXT)));
+    }
+
+    /** Later releases may add fields. */
+    static void assertHas(JsonNode stored, JsonNode today, String place) {
+        if (stored.isObject()) {
+            stored.properties()
+                    .forEach(field ->
+                            assertHas(field.getValue(), today.path(field.getKey()), place + "/" + field.getKey()));
+        } else if (stored.isArray()) {
+            assertEquals(stored.size(), today.size(), place);
+            for (int i = 0; i < stored.size(); i++) {
+                assertHas(stored.get(i), today.get(i), place + "/" + i);
+            }
+        } else {
+            assertEquals(stored.asText(), today.asText(), place);
+        }
+    }
+
+    /** As {@code doctor --recompute} does. */
+    static void assertRecomputes(NodeFolder folder) {
+        List<NodeExamination.Finding> findings = NodeExamination.of(folder, null, step -> {});
+        assertTrue(
+                findings.contains(new NodeExamination.Finding("ledger", NodeExamination.Verdict.USED, "")),
+                findings::toString);
     }
 }

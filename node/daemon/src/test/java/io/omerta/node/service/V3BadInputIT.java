@@ -16,7 +16,6 @@ import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,57 +170,5 @@ class V3BadInputIT {
         assertTrue(
                 refusal(ann, "pay", "peer", bob.peerId().toHex(), "amount", "5").contains("terms"));
         assertEquals(GRANT, net.balanceMicros(ann, ann.peerId()));
-    }
-
-    @Test
-    void twoConflictingListsStopAdmissionsUntilAStewardIsAppointed() throws Exception {
-        RunningNode bob = net.admitted("bob");
-        RunningNode lab = net.join("lab");
-        RunningNode eve = net.join("eve");
-        List.of(bob, lab, eve, ann).forEach(net::stop);
-        try (Stream<Path> files = Files.walk(net.folder("ann").root())) {
-            for (Path file : files.toList()) {
-                Files.copy(
-                        file,
-                        net.folder("copy")
-                                .root()
-                                .resolve(net.folder("ann").root().relativize(file)),
-                        StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
-        admitAlone("ann", "lab");
-        admitAlone("copy", "eve");
-        ann = net.start("ann");
-        RunningNode member = net.start("bob");
-        RunningNode other = net.start("eve");
-
-        assertTrue(awaitMessage(ann, "conflicting").contains("omerta node rekey"));
-        awaitMessage(member, "conflicting");
-        assertTrue(refusal(ann, "admit", "peer", other.peerId().toHex()).contains("omerta node rekey"));
-        assertEquals(GRANT, net.balanceMicros(ann, member.peerId()));
-
-        net.ask(ann, "rekey");
-        for (RunningNode each : List.of(member, other)) {
-            net.ask(each, "rekey", "key", net.invite(ann));
-        }
-        net.ask(ann, "admit", "peer", other.peerId().toHex());
-        for (RunningNode each : List.of(ann, member, other)) {
-            TestNodes.await(() -> each.look(Peer::members).isListed(other.peerId()));
-            for (PeerId account : List.of(ann.peerId(), bob.peerId(), lab.peerId(), eve.peerId())) {
-                net.awaitBalance(each, account, GRANT);
-            }
-            assertEquals(List.of(), messages(each, "conflicting"));
-        }
-    }
-
-    private void admitAlone(String steward, String member) throws InterruptedException {
-        RunningNode signer = net.start(steward);
-        RunningNode newcomer = net.start(member);
-        TestNodes.await(() -> signer.isConnected(newcomer.peerId()));
-        signer.ledger().order(new LedgerCommand.ConfirmRestore());
-        net.ask(signer, "admit", "peer", newcomer.peerId().toHex());
-        net.awaitBalance(newcomer, newcomer.peerId(), GRANT);
-        net.stop(newcomer);
-        net.stop(signer);
     }
 }

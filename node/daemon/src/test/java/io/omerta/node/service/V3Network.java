@@ -13,11 +13,13 @@ import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -124,6 +126,28 @@ final class V3Network implements AutoCloseable {
             request.set((String) fields[i], JSON.valueToTree(fields[i + 1]));
         }
         return new NodeAdmin(node).answer(Commands.read(request));
+    }
+
+    /** Those in {@code status} that contain a text. */
+    List<String> warnings(RunningNode node, String part) {
+        return ask(node, "status")
+                .path("warnings")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(text -> text.contains(part))
+                .toList();
+    }
+
+    static Hash digest(RunningNode node) {
+        return node.ledger().read(ledger -> ledger.node().archive().digest());
+    }
+
+    static boolean isFirm(RunningNode at, Hash payment) {
+        return at.ledger().read(ledger -> ledger.node().history().firm().counts(payment));
+    }
+
+    static List<PeerId> witnesses(RunningNode at) {
+        return at.ledger().read(ledger -> ledger.node().history().members().witnesses());
     }
 
     long balanceMicros(RunningNode at, PeerId account) {

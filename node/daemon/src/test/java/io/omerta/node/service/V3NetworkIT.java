@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.recording.Replay;
-import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -108,9 +108,9 @@ class V3NetworkIT {
             RunningNode ann = net.create("ann");
             Hash session = Hash.ofWords(1, 2, 3, 4);
             List<Future<JsonNode>> answers;
-            // The thread that syncs stops here, at the member list.
+            // The thread that syncs stops here, at the block.
             synchronized (ann.journalCare().journal()) {
-                ann.peer().command(new MemberCommand.Admit(List.of(CrashScript.PAYEE)).toInput());
+                ann.peer().command(new SessionCommand.Record(ArchivedChainIT.routine(0)));
                 ann.peer().command(new LedgerCommand.Pay(CrashScript.PAYEE, 1, session).toInput());
                 TestNodes.await(() -> ann.ledger().read(own -> own.readings().isSigned(session)));
                 answers = List.of(
@@ -134,8 +134,8 @@ class V3NetworkIT {
             PeerId laptop = net.admitted("laptop").peerId();
             PeerId bob = net.admitted("bob").peerId();
             PeerId lab = net.admitted("lab").peerId();
-            Supplier<Set<PeerId>> witnesses = () -> Set.copyOf(
-                    ann.ledger().<List<PeerId>>read(own -> own.node().office().newestWitnesses()));
+            Supplier<Set<PeerId>> witnesses = () -> Set.copyOf(ann.ledger()
+                    .<List<PeerId>>read(own -> own.node().history().members().witnesses()));
             net.ask(ann, "witnesses", "peers", List.of(laptop.toHex()), "replace", true);
             assertEquals(Set.of(ann.peerId()), witnesses.get());
 

@@ -7,6 +7,7 @@ import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.Waste;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.risk.Risk;
 import io.omerta.protocol.wire.PeerId;
@@ -123,7 +124,7 @@ class ProviderRisksTest {
         records.add(id(2), ProviderRecord.failure(NOW_MILLIS), Blame.PUBLIC, NOW_MILLIS);
         assertEquals(List.of(), risks.about(id(2)));
 
-        risks.follow(Membership.under(new Appointment(id(0), "key")));
+        risks.follow(Membership.under(Choice.of(new Appointment(id(0), "key"))));
 
         assertEquals(1, risks.about(id(2)).size());
         assertEquals(List.of(), risks.about(id(1)), "it failed before this node was admitted");

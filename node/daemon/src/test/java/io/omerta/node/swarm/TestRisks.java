@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.risk.ComplaintList;
@@ -26,7 +27,7 @@ public final class TestRisks {
                 new NodeIdentity(identities.signer(0), new Sha256Hasher(), identities.verifier(), ByteString.of(zeros));
         ProviderRisks risks =
                 new ProviderRisks(folder, self.peerId(), ComplaintList.Keys.of(self, Hash.of(zeros)), nowMillis, warn);
-        risks.follow(Membership.under(new Appointment(self.peerId(), "key")));
+        risks.follow(Membership.under(Choice.of(new Appointment(self.peerId(), "key"))));
         return risks;
     }
 

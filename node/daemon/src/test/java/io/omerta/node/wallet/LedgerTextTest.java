@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.peer.v3.Finality;
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -46,8 +47,31 @@ class LedgerTextTest {
     }
 
     private static LedgerReport report(Finality finality) {
-        return new LedgerReport(
-                NOW_MILLIS, finality, false, Optional.empty(), id("ann"), List.of(), 0, new TreeMap<>());
+        return new LedgerReport(NOW_MILLIS, finality, false, offices(finality, false), List.of(), 0, new TreeMap<>());
+    }
+
+    private static OfficeReport offices(Finality finality, boolean lags) {
+        List<PeerId> witnesses =
+                finality.witnesses().stream().map(Finality.Witness::peer).toList();
+        Fact.Term term =
+                new Fact.Term(FIRST, id("ann"), null, id("ann"), witnesses, false, null, List.of(), Fact.Needs.NONE);
+        return new OfficeReport(
+                term,
+                true,
+                lags,
+                Optional.empty(),
+                false,
+                new Obstacle(Obstacle.Kind.SIGN_OFFS, List.of()),
+                0,
+                List.of(),
+                List.of(),
+                Map.of(),
+                new TreeMap<>(),
+                false,
+                List.of(),
+                Optional.empty(),
+                0,
+                List.of());
     }
 
     private static Map<String, String> status(LedgerReport report) {
@@ -106,7 +130,7 @@ class LedgerTextTest {
                         .get("warnings"),
                 "ann, eve have been silent",
                 "nothing becomes firm",
-                "\"omerta node rekey\" to become the steward");
+                "a member that runs \"omerta node rekey --force\"");
     }
 
     @Test
@@ -143,8 +167,7 @@ class LedgerTextTest {
                 NOW_MILLIS,
                 finality(List.of(), present("ann")),
                 false,
-                Optional.of("a head is lost"),
-                id("lab"),
+                offices(finality(List.of(), present("ann")), true),
                 List.of(),
                 50_001_000,
                 new TreeMap<>(Map.of(id("eve"), 25_000))));
@@ -152,8 +175,8 @@ class LedgerTextTest {
         assertHas(status.get("ledger"), "incomplete");
         assertHas(
                 status.get("warnings"),
-                "a head is lost",
-                "Ask the steward lab to run \"omerta node witnesses --abandon-lost-heads\"",
+                "no neighbour has sent",
+                "omerta node rekey --force",
                 "in debt by 50.001 credits",
                 "eve has signed 25000 statements",
                 "omerta node expel");

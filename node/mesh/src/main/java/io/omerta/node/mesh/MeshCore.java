@@ -361,14 +361,6 @@ public final class MeshCore {
         agenda.wakeNow();
     }
 
-    /** The peers in what {@link #remember} gave; none if the bytes are something else. */
-    public static List<PeerId> peersIn(byte[] remembered) {
-        List<Announcement> stored = PeerBook.decode(remembered);
-        return stored == null
-                ? List.of()
-                : stored.stream().map(Announcement::peer).toList();
-    }
-
     /** How many datagrams were ignored for a reason. */
     public long drops(Drop reason) {
         return context.drops(reason);

@@ -4,6 +4,9 @@ import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.STRING;
 
 import io.omerta.protocol.chain.RecordCodec;
+import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
@@ -25,6 +28,12 @@ public record Appointment(PeerId steward, String keyId) {
             256,
             appointment -> Struct.of(SHAPE, appointment.steward, new Text(appointment.keyId)),
             values -> new Appointment((PeerId) values.get(0), ((Text) values.get(1)).text()));
+
+    private static final HashDomain ID = HashDomain.of("omerta.members.appointment");
+
+    public Hash id(Hasher hasher) {
+        return hasher.hash(ID, CODEC.toStruct(this));
+    }
 
     public Appointment {
         if (new Text(keyId).utf8Bytes() > KEY_ID_BYTES_MAX) {

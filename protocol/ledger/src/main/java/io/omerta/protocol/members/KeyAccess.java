@@ -43,19 +43,27 @@ public final class KeyAccess {
         List<SharedKey> named = new ArrayList<>(
                 keyIds.stream().flatMap(id -> Stream.ofNullable(all.get(id))).toList());
         Collections.reverse(named);
-        // A key that the list does not know came with an invite that is newer than the list.
-        this.own = named.contains(configured.get(0)) ? named.get(0) : configured.get(0);
+        // A key that the node's statements do not know came with an invite that is newer than they are.
+        SharedKey first = configured.getFirst();
+        boolean isKnown = named.contains(first)
+                || (!named.isEmpty() && list.keys().retired().contains(first.id()));
+        this.own = isKnown ? named.getFirst() : first;
         this.ownId = own.id();
         Stream.of(List.of(own), named, configured).flatMap(List::stream).forEach(key -> held.put(key.id(), key));
     }
 
-    /** They match the list's ids only if this node has signed those lists. */
-    private static List<SharedKey> derived(NodeIdentity identity, Membership list) {
-        return !list.stewards().contains(identity.peerId())
-                ? List.of()
+    /** They match the network's ids only if this node has signed those changes. */
+    private static List<SharedKey> derived(NodeIdentity identity, Membership members) {
+        MemberList list = members.list();
+        Stream<SharedKey> ofList = list == null || !list.stewards().contains(identity.peerId())
+                ? Stream.empty()
                 : list.history().keyChanges().stream()
-                        .map(change -> SharedKey.derive(identity, change.origin(), change.number(), change.content()))
-                        .toList();
+                        .map(change -> SharedKey.derive(identity, change.origin(), change.number(), change.content()));
+        return Stream.concat(
+                        ofList,
+                        members.keys().seeds().stream()
+                                .map(seed -> SharedKey.derive(identity.signer(), identity.hasher(), seed)))
+                .toList();
     }
 
     public Membership list() {
@@ -82,9 +90,11 @@ public final class KeyAccess {
         return !keyIds.isEmpty() && !keyIds.equals(List.of(ownId));
     }
 
-    /** Whether the list names a later key than this one. */
+    /** Whether a later key has replaced this one. After concurrent changes that holds for all, until the steward has made the next. */
     public boolean isRevoked(String keyId) {
-        return keyIds.contains(keyId) && !keyIds.get(keyIds.size() - 1).equals(keyId);
+        return keyIds.contains(keyId)
+                ? !list.keys().isSettled() || !keyIds.getLast().equals(keyId)
+                : list.keys().retired().contains(keyId);
     }
 
     public boolean lacksPresentKey() {
@@ -96,7 +106,7 @@ public final class KeyAccess {
         return lacksPresentKey() && !list.isListed(self);
     }
 
-    /** Whether a peer that has proved to hold a key may be a neighbour. Otherwise it gets only the {@link Membership#notice}. */
+    /** Whether a peer that has proved to hold a key may be a neighbour. Otherwise it gets only the statements of office. */
     public boolean admits(PeerId peer, String keyId) {
         return !hasChanged()
                 || (keyId.equals(ownId) && !lacksPresentKey())
@@ -105,7 +115,7 @@ public final class KeyAccess {
 
     /** Whether a peer is left out by a key change since an earlier state. Rentals with it are closed before it is disconnected. */
     public boolean cutsOff(PeerId peer, KeyAccess before) {
-        return !peer.equals(self) && keyIds.size() > before.keyIds.size() && !admits(peer, before.ownId);
+        return !peer.equals(self) && !before.keyIds.containsAll(keyIds) && !admits(peer, before.ownId);
     }
 
     /** Whether to ask neighbours for keys. A newcomer needs the former ones to let in members that have been away. */

@@ -21,7 +21,7 @@ import java.util.List;
  * @param withoutGrant identities that get no grant when they are listed, the oldest entry first
  * @param expelled and not admitted since, the oldest entry first
  * @param changes the earlier lists that named another steward or key
- * @param extensions the ledger's part; see {@link Membership#extension}
+ * @param extensions the ledger's part; see {@link MemberList#extension}
  */
 record ListDetails(
         long grantMicros,
@@ -29,8 +29,6 @@ record ListDetails(
         List<PeerId> expelled,
         List<ListHeader> changes,
         ByteString extensions) {
-    static final int WITHOUT_GRANT_MAX = 2_048;
-    static final int EXPELLED_MAX = 512;
 
     private static final ByteString EMPTY = ByteString.of(new byte[0]);
     static final ListDetails NONE = new ListDetails(0, List.of(), List.of(), List.of(), EMPTY);

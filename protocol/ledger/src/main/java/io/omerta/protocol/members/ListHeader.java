@@ -7,7 +7,8 @@ import static io.omerta.protocol.wire.TypeDescriptor.Primitive.UINT;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
-import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
@@ -19,7 +20,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 
 /**
- * What a steward signs of a member list. It is short, so neighbours compare headers and fetch only a list that they lack.
+ * What a steward signs of a member list.
  *
  * @param origin the appointment with which this series of lists began
  * @param number from 1; the highest is in force
@@ -58,13 +59,9 @@ record ListHeader(Appointment origin, long number, Appointment next, Hash conten
         }
     }
 
-    static ListHeader sign(Appointment origin, long number, Appointment next, Hash content, NodeIdentity steward) {
-        return new ListHeader(
-                origin,
-                number,
-                next,
-                content,
-                steward.signer().sign(hash(origin, number, next, content, steward.hasher())));
+    static ListHeader sign(
+            Appointment origin, long number, Appointment next, Hash content, Signer steward, Hasher hasher) {
+        return new ListHeader(origin, number, next, content, steward.sign(hash(origin, number, next, content, hasher)));
     }
 
     Hash hash(Hasher hasher) {
@@ -81,12 +78,7 @@ record ListHeader(Appointment origin, long number, Appointment next, Hash conten
                         content));
     }
 
-    boolean isSignedBy(PeerId steward, NodeIdentity checker) {
-        return checker.verifier().verify(steward, hash(checker.hasher()), signature);
-    }
-
-    /** Two signatures over the same list are no conflict. */
-    boolean conflictsWith(ListHeader other) {
-        return number == other.number && !(content.equals(other.content) && next.equals(other.next));
+    boolean isSignedBy(PeerId steward, Hasher hasher, Verifier verifier) {
+        return verifier.verify(steward, hash(hasher), signature);
     }
 }

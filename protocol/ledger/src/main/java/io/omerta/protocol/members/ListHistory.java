@@ -1,6 +1,7 @@
 package io.omerta.protocol.members;
 
-import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Verifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -46,9 +47,9 @@ record ListHistory(Appointment origin, List<ListHeader> changes) {
     }
 
     /** Whether a header is signed by the steward of its time. */
-    boolean verifies(ListHeader header, NodeIdentity checker) {
+    boolean verifies(ListHeader header, Hasher hasher, Verifier verifier) {
         return header.origin().equals(origin)
-                && header.isSignedBy(after(header.number() - 1).steward(), checker);
+                && header.isSignedBy(after(header.number() - 1).steward(), hasher, verifier);
     }
 
     List<ListHeader> handovers() {
@@ -69,17 +70,5 @@ record ListHistory(Appointment origin, List<ListHeader> changes) {
             before = change.next();
         }
         return found;
-    }
-
-    /** Of the list that named the present steward, or 0. */
-    long handoverNumber() {
-        return handovers().stream().mapToLong(ListHeader::number).max().orElse(0);
-    }
-
-    /** Whether both have the same changes up to a number. */
-    boolean agreesWith(ListHistory other, long number) {
-        return Stream.concat(changes.stream(), other.changes.stream())
-                .allMatch(change ->
-                        change.number() > number || after(change.number()).equals(other.after(change.number())));
     }
 }

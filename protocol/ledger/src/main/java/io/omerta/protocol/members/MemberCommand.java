@@ -3,29 +3,35 @@ package io.omerta.protocol.members;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalDecoder;
+import io.omerta.protocol.wire.CanonicalEncoder;
+import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.PeerId;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a node orders about the member list. Only {@link Expel} and {@link SetWitnesses} sign a list when it is repeated. */
+/** What the owner of a node orders about members and offices. */
 public sealed interface MemberCommand {
-    /** Follows a steward's lists, and drops those of any other appointment; null follows nobody. */
-    record Follow(@Nullable Appointment appointment) implements MemberCommand {
+    /** Follows a steward. Of two choices the later one holds. */
+    record Follow(Choice choice) implements MemberCommand {
         private static final String NAME = "members-follow";
+
+        public Follow(Appointment appointment) {
+            this(Choice.of(appointment));
+        }
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, appointment == null ? new byte[0] : Appointment.CODEC.encode(appointment));
+            return new Input.Command(NAME, Choice.CODEC.encode(choice));
         }
     }
 
-    /** The steward signs a list that also has these peers. */
+    /** The steward admits these peers, and proposes more witnesses if there are members enough. */
     record Admit(List<PeerId> peers, boolean withGrant) implements MemberCommand {
         private static final String NAME = "members-admit";
-        private static final String WITHOUT_GRANT = "members-admit-no-grant";
 
         public Admit {
             peers = List.copyOf(peers);
@@ -37,11 +43,11 @@ public sealed interface MemberCommand {
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(withGrant ? NAME : WITHOUT_GRANT, encode(peers));
+            return input(NAME, peers, List.of(), withGrant, 0, "");
         }
     }
 
-    /** The steward signs a list without these peers. They keep the network key. */
+    /** The steward takes these peers off the list. They keep the network key. */
     record Remove(List<PeerId> peers) implements MemberCommand {
         private static final String NAME = "members-remove";
 
@@ -51,11 +57,11 @@ public sealed interface MemberCommand {
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, encode(peers));
+            return input(NAME, peers, List.of(), false, 0, "");
         }
     }
 
-    /** The steward signs a list without these peers and with a new network key. They need not be listed. */
+    /** The steward removes these peers, which need not be listed, and changes the network key. */
     record Expel(List<PeerId> peers) implements MemberCommand {
         private static final String NAME = "members-expel";
 
@@ -65,50 +71,38 @@ public sealed interface MemberCommand {
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, encode(peers));
+            return input(NAME, peers, List.of(), false, 0, "");
         }
     }
 
-    /** The steward names a listed member as the signer of the next list. */
+    /** The steward proposes a term with a listed member as the steward. */
     record HandOver(PeerId successor) implements MemberCommand {
         private static final String NAME = "members-hand-over";
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, successor.toByteArray());
+            return input(NAME, List.of(successor), List.of(), false, 0, "");
         }
     }
 
-    /** The steward sets the amount of a grant, and names further peers that get none. */
-    record SetGrant(long micros, List<PeerId> except) implements MemberCommand {
+    /** The steward raises the grant of the listed members. A founder without a member list signs that first, with this grant. */
+    record SetGrant(long micros) implements MemberCommand {
         private static final String NAME = "members-grant";
-
-        public SetGrant {
-            except = List.copyOf(except);
-        }
-
-        public SetGrant(long micros) {
-            this(micros, List.of());
-        }
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(
-                    NAME,
-                    ByteBuffer.allocate(Long.BYTES + except.size() * PeerId.BYTES)
-                            .putLong(micros)
-                            .put(encode(except))
-                            .array());
+            return input(NAME, List.of(), List.of(), false, micros, "");
         }
     }
 
     /**
-     * The steward names the witnesses, who must be listed. It is the first of them, whether named or not. Free places are
-     * never filled with one that this removes.
+     * The steward proposes a term with these witnesses, who must be listed. It is the first of them, whether named or not. Free places
+     * are never filled with one that this removes.
      *
      * @param spares the exceptions: they leave only because the others are too few
+     * @param isForced whether the term begins without sign-offs, which can undo firm payments
      */
-    record SetWitnesses(List<PeerId> witnesses, List<PeerId> spares) implements MemberCommand {
+    record SetWitnesses(List<PeerId> witnesses, List<PeerId> spares, boolean isForced) implements MemberCommand {
         private static final String NAME = "members-witnesses";
 
         public SetWitnesses {
@@ -117,36 +111,36 @@ public sealed interface MemberCommand {
         }
 
         public SetWitnesses(List<PeerId> witnesses) {
-            this(witnesses, List.of());
-        }
-
-        /** Spares are followed by one byte with their number. */
-        private static @Nullable SetWitnesses of(byte[] argument) {
-            int rest = argument.length % PeerId.BYTES;
-            List<PeerId> peers = decode(Arrays.copyOf(argument, argument.length - rest));
-            int count = peers.size() - (rest == 0 ? 0 : Byte.toUnsignedInt(argument[argument.length - 1]));
-            return rest > 1 || count < 0
-                    ? null
-                    : new SetWitnesses(peers.subList(0, count), peers.subList(count, peers.size()));
+            this(witnesses, List.of(), false);
         }
 
         @Override
         public Input.Command toInput() {
-            ByteBuffer argument = ByteBuffer.allocate(
-                            (witnesses.size() + spares.size()) * PeerId.BYTES + (spares.isEmpty() ? 0 : 1))
-                    .put(encode(witnesses))
-                    .put(encode(spares));
-            return new Input.Command(NAME, (spares.isEmpty() ? argument : argument.put((byte) spares.size())).array());
+            return input(NAME, witnesses, spares, isForced, 0, "");
         }
     }
 
-    /** The host passes on the {@link Membership#notice} of a peer that is no neighbour. */
-    record Notice(ByteString list) implements MemberCommand {
+    /**
+     * A member asks to be appointed under a new network key, and follows that term. It expels the steward.
+     *
+     * @param isForced as in {@link SetWitnesses}
+     */
+    record Appoint(String keyId, boolean isForced) implements MemberCommand {
+        private static final String NAME = "members-appoint";
+
+        @Override
+        public Input.Command toInput() {
+            return input(NAME, List.of(), List.of(), isForced, 0, keyId);
+        }
+    }
+
+    /** The host passes on the statements of office that a peer has sent in place of a connection. */
+    record Notice(PeerId from, ByteString statements) implements MemberCommand {
         private static final String NAME = "members-notice";
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, list.toByteArray());
+            return new Input.Command(NAME, CanonicalEncoder.encode(ValueList.of(from, statements)));
         }
     }
 
@@ -155,46 +149,57 @@ public sealed interface MemberCommand {
 
     /** The command that an input is, or null if it is none of these. */
     static @Nullable MemberCommand of(Input.Command input) {
-        byte[] argument = input.argument();
-        boolean arePeers = argument.length % PeerId.BYTES == 0;
-        return switch (input.name()) {
-            case Follow.NAME -> follow(argument);
-            case Admit.NAME -> arePeers ? new Admit(decode(argument)) : null;
-            case Remove.NAME -> arePeers ? new Remove(decode(argument)) : null;
-            case Admit.WITHOUT_GRANT -> arePeers ? new Admit(decode(argument), false) : null;
-            case Expel.NAME -> arePeers ? new Expel(decode(argument)) : null;
-            case SetWitnesses.NAME -> SetWitnesses.of(argument);
-            case HandOver.NAME -> argument.length == PeerId.BYTES ? new HandOver(PeerId.of(argument)) : null;
-            case SetGrant.NAME -> argument.length % PeerId.BYTES == Long.BYTES
-                    ? new SetGrant(
-                            ByteBuffer.wrap(argument).getLong(),
-                            decode(Arrays.copyOfRange(argument, Long.BYTES, argument.length)))
+        if (input.name().equals(Follow.NAME)) {
+            return Choice.CODEC.parse(input.argument()) instanceof Parsed.Read<Choice> read
+                    ? new Follow(read.record())
                     : null;
-            case Notice.NAME -> new Notice(ByteString.of(argument));
+        }
+        if (!input.name().startsWith("members-")
+                || !(new CanonicalDecoder().decode(input.argument()) instanceof Decoded.Accepted accepted)
+                || !(accepted.value() instanceof ValueList fields)) {
+            return null;
+        }
+        if (fields.size() == 2
+                && fields.get(0) instanceof PeerId from
+                && fields.get(1) instanceof ByteString statements) {
+            return input.name().equals(Notice.NAME) ? new Notice(from, statements) : null;
+        }
+        List<PeerId> peers = fields.size() == 5 ? peersOf(fields.get(0)) : null;
+        List<PeerId> others = peers == null ? null : peersOf(fields.get(1));
+        if (peers == null
+                || others == null
+                || !(fields.get(2) instanceof Value.Bool flag
+                        && fields.get(3) instanceof Value.Int micros
+                        && fields.get(4) instanceof Text text)) {
+            return null;
+        }
+        return switch (input.name()) {
+            case Admit.NAME -> new Admit(peers, flag.value());
+            case Remove.NAME -> new Remove(peers);
+            case Expel.NAME -> new Expel(peers);
+            case HandOver.NAME -> peers.size() == 1 ? new HandOver(peers.getFirst()) : null;
+            case SetGrant.NAME -> new SetGrant(micros.value());
+            case SetWitnesses.NAME -> new SetWitnesses(peers, others, flag.value());
+            case Appoint.NAME -> new Appoint(text.text(), flag.value());
             default -> null;
         };
     }
 
-    private static @Nullable Follow follow(byte[] argument) {
-        if (argument.length == 0) {
-            return new Follow(null);
-        }
-        return Appointment.CODEC.parse(argument) instanceof Parsed.Read<Appointment> read
-                ? new Follow(read.record())
+    private static @Nullable List<PeerId> peersOf(Value field) {
+        return field instanceof ValueList list && list.elements().stream().allMatch(PeerId.class::isInstance)
+                ? list.elements(PeerId.class)
                 : null;
     }
 
-    private static byte[] encode(List<PeerId> peers) {
-        ByteBuffer bytes = ByteBuffer.allocate(peers.size() * PeerId.BYTES);
-        peers.forEach(peer -> bytes.put(peer.toByteArray()));
-        return bytes.array();
-    }
-
-    private static List<PeerId> decode(byte[] bytes) {
-        List<PeerId> peers = new ArrayList<>();
-        for (int at = 0; at < bytes.length; at += PeerId.BYTES) {
-            peers.add(PeerId.of(Arrays.copyOfRange(bytes, at, at + PeerId.BYTES)));
-        }
-        return peers;
+    private static Input.Command input(
+            String name, List<PeerId> peers, List<PeerId> others, boolean flag, long micros, String text) {
+        return new Input.Command(
+                name,
+                CanonicalEncoder.encode(ValueList.of(
+                        ValueList.of(peers),
+                        ValueList.of(others),
+                        new Value.Bool(flag),
+                        new Value.Int(micros),
+                        new Text(text))));
     }
 }

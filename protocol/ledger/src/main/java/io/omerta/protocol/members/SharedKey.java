@@ -1,6 +1,8 @@
 package io.omerta.protocol.members;
 
 import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -17,7 +19,13 @@ public record SharedKey(ByteString secret) {
     private static final int ID_BYTES = 8;
     private static final HashDomain DOMAIN = HashDomain.of("omerta.members.key");
 
-    /** A steward derives a key from its own secret and the list. No crash or lost disk can then leave a list without its key. */
+    /** A steward derives a key from a signature that it shows to nobody, and makes again whenever it needs the key. */
+    public static SharedKey derive(Signer steward, Hasher hasher, Hash seed) {
+        return new SharedKey(ByteString.of(
+                hasher.hash(DOMAIN, steward.sign(hasher.hash(DOMAIN, seed))).toByteArray()));
+    }
+
+    /** Of a key that a member list names. */
     static SharedKey derive(NodeIdentity steward, Appointment origin, long number, Hash content) {
         Hash key = steward.hasher()
                 .hash(

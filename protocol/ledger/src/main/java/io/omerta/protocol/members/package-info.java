@@ -1,6 +1,6 @@
 /**
- * The member list: the identities that a network's steward has admitted, signed by it and compared between neighbours. It tells
- * unfamiliar members from Sybil identities. It gives no trust and moves no money.
+ * A network's first member list, its keys, and what an owner orders about members. Listing tells unfamiliar members from Sybil
+ * identities. The package {@code v3.ledger} works out who is listed and who holds the offices.
  *
  * <p>Imports {@code chain}, {@code crypto}, {@code host}, {@code session} and {@code wire}.
  */

@@ -3,68 +3,98 @@ package io.omerta.protocol.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.members.ListNetwork.Node;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.fuzz.PlainSums;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.node.Memberships;
+import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.ByteBuffer;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Keys and notices on real nodes, which meet only when a test says so. Ann is the steward, and Ann, Bob, Cy and Dee are the witnesses. */
 class ExpulsionTest {
-    private static final SharedKey FIRST = new SharedKey(ByteString.of(new byte[SharedKey.BYTES]));
+    private static final SharedKey FIRST = Club.KEY;
 
-    private final ListNetwork network = new ListNetwork(4, 1);
-    private final Node ann = network.nodes.get(0);
-    private final Node bob = network.nodes.get(1);
-    private final Node laptop = network.nodes.get(2);
-    private final Node eve = network.nodes.get(3);
-    private final PeerId stranger = network.peer(99);
+    private final Club club = new Club(1, LedgerTerms.STANDARD);
+    private final Member ann = club.found(6, 4);
+    private final Member bob = club.get(1);
+    private final Member cy = club.get(2);
+    private final Member dee = club.get(3);
+    private final Member laptop = club.get(4);
+    private final Member eve = club.get(5);
+    private final PeerId stranger = club.identity().id;
 
     @BeforeEach
-    void admitAll() {
-        network.nodes.forEach(node -> node.obey(new MemberCommand.Follow(new Appointment(ann.id(), FIRST.id()))));
-        ann.obey(new MemberCommand.Admit(List.of(bob.id(), laptop.id(), eve.id())));
-        List.of(bob, laptop, eve).forEach(node -> meet(ann, node));
+    void spreadTheGrants() {
+        gather(club.members);
     }
 
-    private void meet(Node one, Node other) {
-        network.connect(one, other);
-        network.tick(2);
-        network.disconnect(one, other);
+    private void gather(List<Member> some) {
+        club.linkAll(some);
+        club.run(Club.MINUTE);
+        some.forEach(club::isolate);
     }
 
-    private static void expel(Node steward, Node member) {
-        steward.obey(new MemberCommand.Expel(List.of(member.id())));
+    private void gatherWitnesses() {
+        gather(List.of(ann, bob, cy, dee));
     }
 
-    private static KeyAccess access(Node node, List<SharedKey> received) {
-        return new KeyAccess(node.identity, node.state, List.of(FIRST), received);
+    private static Membership membership(Member member) {
+        return member.node().memberships().present();
+    }
+
+    private KeyAccess access(Member member, List<SharedKey> received) {
+        return access(member, FIRST, received);
+    }
+
+    private KeyAccess access(Member member, SharedKey configured, List<SharedKey> received) {
+        NodeIdentity identity = new NodeIdentity(
+                member.identity.signer,
+                club.hasher,
+                club.identities.verifier(),
+                ByteString.of(member.id.toByteArray()));
+        return new KeyAccess(identity, membership(member), List.of(configured), received);
+    }
+
+    private void notify(Member from, ByteString notice, Member to) {
+        to.run(node -> node.links().receive(from.id, Memberships.statementsOf(notice), club.now()));
+    }
+
+    private void notify(Member from, Member to) {
+        notify(from, from.node().memberships().notice(), to);
     }
 
     @Test
     void onlyListedMembersGetTheNewKeyOrConnectUnderTheFormerOne() {
-        expel(ann, eve);
-        meet(ann, bob);
-        eve.obey(new MemberCommand.Notice(ByteString.of(ann.state.notice())));
+        ann.remove(eve.id, true);
+        club.meet(ann, bob);
+        notify(ann, eve);
         KeyAccess steward = access(ann, List.of());
 
         assertNotEquals(FIRST, steward.key());
         assertTrue(access(bob, List.of(new SharedKey(ByteString.of(new byte[] {1}))))
                 .lacksPresentKey());
-        assertEquals(steward.key(), access(bob, steward.keysFor(bob.id())).key());
-        assertTrue(steward.admits(laptop.id(), FIRST.id()));
-        for (PeerId unlisted : List.of(eve.id(), stranger)) {
+        assertEquals(steward.key(), access(bob, steward.keysFor(bob.id)).key());
+        assertTrue(steward.admits(laptop.id, FIRST.id()));
+        for (PeerId unlisted : List.of(eve.id, stranger)) {
             assertEquals(List.of(), steward.keysFor(unlisted));
             assertFalse(steward.admits(unlisted, FIRST.id()));
             assertFalse(steward.admits(unlisted, "a key from before the appointment"));
@@ -72,192 +102,198 @@ class ExpulsionTest {
             assertTrue(steward.admits(unlisted, steward.key().id()));
         }
         assertTrue(access(eve, List.of()).isOut());
-        assertFalse(access(eve, List.of()).admits(laptop.id(), FIRST.id()));
+        assertFalse(access(eve, List.of()).admits(laptop.id, FIRST.id()));
     }
 
     @Test
-    void aKeyThatIsNewerThanTheListIsGivenToNobody() {
-        expel(ann, eve);
+    void aKeyThatIsNewerThanTheStatementsIsGivenToNobody() {
+        ann.remove(eve.id, true);
         SharedKey invited = access(ann, List.of()).key();
-        KeyAccess stale = new KeyAccess(laptop.identity, laptop.state, List.of(invited), List.of(FIRST));
+        KeyAccess stale = access(laptop, invited, List.of(FIRST));
 
         assertEquals(invited, stale.key());
-        assertEquals(List.of(FIRST), stale.keysFor(eve.id()));
+        assertEquals(List.of(FIRST), stale.keysFor(eve.id));
         assertFalse(stale.admits(stranger, FIRST.id()));
     }
 
     @Test
-    void aLaptopFollowsAllHandoversAndKeyChangesThatAListHolds() {
-        for (int change = 0; change < Membership.CHANGES_MAX; change++) {
-            Node steward = ann.state.steward().orElseThrow().equals(ann.id()) ? ann : bob;
-            steward.obey(
-                    change % 10 == 0
-                            ? new MemberCommand.Expel(List.of())
-                            : new MemberCommand.HandOver((steward == ann ? bob : ann).id()));
-            meet(ann, bob);
+    void twoExpulsionsThatCrossBothHoldAndTheStewardChangesTheKeyAgain() {
+        Member.Backup backup = ann.backup();
+        ann.remove(eve.id, true);
+        SharedKey withoutEve = access(ann, List.of()).key();
+        club.meet(ann, bob);
+        ann.restore(backup);
+        club.meet(ann, cy);
+        ann.remove(laptop.id, true);
+        SharedKey withoutLaptop = access(ann, List.of()).key();
+        club.meet(ann, cy);
+
+        club.meet(bob, cy);
+        KeyAccess unsettled = access(cy, List.of(withoutEve, withoutLaptop));
+        assertTrue(unsettled.lacksPresentKey());
+        for (SharedKey key : List.of(FIRST, withoutEve, withoutLaptop)) {
+            assertEquals(
+                    List.of(dee),
+                    Stream.of(dee, laptop, eve)
+                            .filter(peer -> unsettled.admits(peer.id, key.id()))
+                            .toList());
         }
-        expel(ann, eve);
-        meet(bob, laptop);
-        laptop.restart(laptop.journal.size());
 
-        assertEquals(ann.state.list, laptop.state.list);
-        assertEquals(11, Set.copyOf(laptop.state.keyIds()).size());
-        assertEquals(1, ann.refusals.size());
-        assertTrue(ann.refusals.get(0).contains("omerta node rekey"));
+        gatherWitnesses();
+        KeyAccess settled = access(bob, access(ann, List.of()).keysFor(bob.id));
+        assertEquals(4, settled.named().size());
+        assertTrue(settled.admits(stranger, settled.key().id()));
+        assertFalse(settled.admits(laptop.id, withoutEve.id()) || settled.admits(eve.id, withoutLaptop.id()));
+        assertEquals(Set.of(eve.id, laptop.id), Set.copyOf(membership(dee).expelled()));
     }
 
     @Test
-    void aFormerStewardCanNeitherSignNorFreezeTheList() {
-        int entries = ann.journal.size();
-        Chain chain = ann.chain;
-        ann.obey(new MemberCommand.HandOver(bob.id()));
-        meet(ann, bob);
-        expel(bob, ann);
-        MemberList genuine = bob.state.list;
-        for (int lists = 1; lists <= 4; lists++) {
-            ann.restart(entries);
-            ann.chain = chain;
-            IntStream.range(0, lists).forEach(list -> expel(ann, bob));
-            bob.obey(new MemberCommand.Notice(ByteString.of(ann.state.notice())));
-            meet(ann, bob);
-
-            assertEquals(genuine, bob.state.list);
-            assertFalse(bob.state.hasConflict());
-            assertTrue(ann.state.hasConflict());
+    void aLaptopLearnsAllHandoversAndKeyChangesFromOneNoticeWithoutAnyPayment() {
+        Member steward = ann;
+        for (int change = 0; change < 10; change++) {
+            dee.pay(cy, 1);
+            gatherWitnesses();
+            steward.remove(club.identity().id, true);
+            Member next = steward.equals(ann) ? bob : ann;
+            steward.propose(WitnessChoice.handedOver(steward.term().witnesses(), next.id), false);
+            gatherWitnesses();
+            steward = next;
         }
+        PeerId newcomer = club.identity().id;
+        ann.admit(newcomer);
+        ann.remove(eve.id, true);
+        club.meet(ann, bob);
+
+        notify(bob, laptop);
+        laptop.restart();
+
+        assertEquals(membership(ann).listed(), membership(laptop).listed());
+        assertEquals(membership(ann).keyIds(), membership(laptop).keyIds());
+        assertEquals(12, membership(laptop).keyIds().size());
+        assertNull(laptop.ledger().head(dee.id));
+        assertTrue(laptop.office().lags());
+
+        club.meet(bob, laptop);
+        assertEquals(ann.term(), laptop.term());
     }
 
     @Test
-    void aRestoredStewardDoesNotUndoAnExpulsionThatItHasForgotten() {
-        int entries = ann.journal.size();
-        expel(ann, eve);
-        meet(ann, bob);
-        ann.restart(entries);
-        ann.admit(99);
-        meet(ann, bob);
-
-        assertFalse(bob.state.isListed(eve.id()));
-        assertTrue(ann.state.hasConflict() && bob.state.hasConflict());
-    }
-
-    @Test
-    void aLaptopThatAFormerStewardHasDeceivedNoticesTheTrueHandover() {
-        int entries = ann.journal.size();
-        ann.obey(new MemberCommand.HandOver(bob.id()));
-        meet(ann, bob);
-        ann.restart(entries);
-        ann.obey(new MemberCommand.HandOver(eve.id()));
-        meet(ann, laptop);
-        network.connect(laptop, bob);
-        network.tick(2);
-
-        assertEquals(List.of(bob.id()), laptop.members.forked());
-    }
-
-    @Test
-    void noticesShowAFalseListToBothSidesWhicheverIsNewer() {
-        int entries = ann.journal.size();
-        byte[] earlier = ann.state.notice();
-        ann.obey(new MemberCommand.HandOver(bob.id()));
-        meet(ann, bob);
-        expel(bob, eve);
-        assertFalse(bob.state.isContradictedBy(earlier, bob.identity));
-        assertFalse(laptop.state.isContradictedBy(bob.state.notice(), laptop.identity));
-        ann.restart(entries);
-        expel(ann, bob);
-        for (int further = 0; further < 3; further++) {
-            meet(ann, laptop);
-            assertTrue(laptop.state.isContradictedBy(bob.state.notice(), laptop.identity));
-            assertTrue(bob.state.isContradictedBy(laptop.state.notice(), bob.identity));
-            ann.admit(90 + further);
+    void aBarredMemberLearnsFromTheNoticeOfAPeerThatItDoesNotListYet() {
+        Member newcomer = club.join(club.identity(), ann.id);
+        for (int i = 0; i < 100; i++) {
+            ann.admit(club.identity().id);
         }
-        byte[] forged = laptop.state.notice();
-        forged[forged.length / 2] ^= 1;
-        assertFalse(bob.state.isContradictedBy(forged, bob.identity));
+        ann.admit(newcomer.id);
+        ann.remove(eve.id, true);
+        club.meet(ann, newcomer);
+
+        notify(newcomer, eve);
+        notify(newcomer, laptop);
+
+        assertTrue(access(eve, List.of()).isOut());
+        assertTrue(access(laptop, List.of()).admits(newcomer.id, FIRST.id()));
     }
 
     @Test
-    void withholdingAListFromARestoredStewardOnlyDelaysAnExpulsion() {
-        int entries = ann.journal.size();
-        ann.admit(99);
-        byte[] offer = ListMessage.CODEC.encode(ListMessage.of(ListMessage.OFFER, 0, ann.state));
-        ann.restart(entries);
-        ann.members.join(eve.id(), ann);
-        ann.receive(eve.id(), offer);
-        expel(ann, eve);
-        assertTrue(ann.state.isListed(eve.id()));
-        network.tick(3);
-        expel(ann, eve);
+    void aFormerStewardCanNeitherExpelNorTakeItsOfficeBack() {
+        Member.Backup backup = ann.backup();
+        ann.propose(Club.ids(List.of(bob, ann, cy, dee)), false);
+        gatherWitnesses();
+        bob.remove(ann.id, true);
+        Membership genuine = membership(bob);
 
-        assertFalse(ann.state.isListed(eve.id()));
+        ann.restore(backup);
+        club.meet(ann, laptop);
+        ann.remove(bob.id, true);
+        ann.propose(List.of(ann.id), true);
+        ann.propose(List.of(eve.id), true);
+        notify(ann, bob);
+        club.meet(ann, bob);
+
+        assertEquals(genuine.listed(), membership(bob).listed());
+        assertEquals(genuine.keyIds(), membership(bob).keyIds());
+        assertEquals(Optional.of(bob.id), membership(bob).steward());
+        assertEquals(2, bob.history().roll().cancelled().size());
     }
 
     @Test
-    void aRestoredStewardDerivesTheKeyOfItsListAgain() {
-        int entries = ann.journal.size();
-        expel(ann, eve);
+    void aRestoredStewardNeitherUndoesAForgottenExpulsionNorLosesItsKey() {
+        Member.Backup backup = ann.backup();
+        ann.remove(eve.id, true);
         SharedKey key = access(ann, List.of()).key();
-        meet(ann, bob);
-        ann.restart(entries);
-        meet(ann, bob);
+        club.meet(ann, bob);
 
+        ann.restore(backup);
+        club.meet(ann, cy);
+        ann.admit(stranger);
+        ann.admit(eve.id);
+        gatherWitnesses();
+
+        for (Member member : List.of(ann, bob, cy)) {
+            assertTrue(member.lists(stranger) && !member.lists(eve.id));
+        }
         assertEquals(key, access(ann, List.of()).key());
     }
 
     @Test
-    void aHandoverThatTheStewardHasNotSignedIsRefused() {
-        Appointment origin = ann.state.appointment;
-        Appointment usurped = new Appointment(eve.id(), FIRST.id());
-        for (Node signer : List.of(eve, ann)) {
-            ListHeader handover = ListHeader.sign(origin, 2, usurped, Hash.ofWords(1, 0, 0, 0), signer.identity);
-            ByteString details = new ListDetails(0, List.of(), List.of(), List.of(handover), FIRST.secret()).encode();
-            Hash content = MemberList.contentHash(List.of(eve.id()), details, eve.identity.hasher());
-            MemberList list = new MemberList(
-                    ListHeader.sign(origin, 3, usurped, content, eve.identity), List.of(eve.id()), details);
+    void anAppointmentKeepsItsKeyFromTheFormerStewardUntilThatIsAdmittedAgain() {
+        SharedKey key = new SharedKey(ByteString.of(new byte[] {2}));
+        Hash term = bob.call(
+                node -> node.office().appoint(Club.ids(List.of(bob, cy, dee, laptop)), key.id(), false, club.now()));
+        List.of(cy, dee).forEach(member -> member.follow(term));
+        gather(List.of(bob, cy, dee));
 
-            assertEquals(signer == ann, bob.state.after(list, bob.identity).isPresent());
-        }
+        assertEquals(key, access(cy, key, List.of()).key());
+        assertEquals(List.of(), access(cy, key, List.of(FIRST)).keysFor(ann.id));
+        assertEquals(List.of(ann.id), membership(cy).expelled());
+
+        bob.admit(ann.id);
+        assertEquals(List.of(FIRST, key), access(bob, key, List.of(FIRST)).keysFor(ann.id));
     }
 
     @Test
-    void aDamagedOrReplayedNoticeChangesNothing() {
-        expel(ann, eve);
-        byte[] notice = ann.state.notice();
+    void aDamagedNoticeBringsOnlyWhatWasSignedAndAReplayedOneChangesNothing() {
+        ann.remove(eve.id, true);
+        ByteString notice = ann.node().memberships().notice();
+        Member.Backup before = eve.backup();
         SplittableRandom random = new SplittableRandom(7);
         for (int i = 0; i < 1_000; i++) {
-            byte[] damaged = notice.clone();
+            byte[] damaged = Arrays.copyOf(
+                    notice.toByteArray(), i % 10 == 0 ? 1 + random.nextInt(notice.length()) : notice.length());
             damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
-            assertEquals(Optional.empty(), eve.state.afterNotice(damaged, eve.identity));
+            eve.restore(before);
+            notify(ann, ByteString.ofOwned(damaged), eve);
+            PlainSums.statements(eve)
+                    .forEach(held -> assertEquals(ann.node().archive().statement(held.id()), held));
         }
-        ann.admit(3);
-        meet(ann, eve);
 
-        assertEquals(Optional.empty(), eve.state.afterNotice(notice, eve.identity));
+        ann.admit(eve.id);
+        club.meet(ann, eve);
+        notify(ann, notice, eve);
+        assertTrue(eve.lists(eve.id));
     }
 
     @Test
     void theStewardStaysListed() {
-        expel(ann, ann);
-        ann.obey(new MemberCommand.Remove(List.of(ann.id())));
-        ann.obey(new MemberCommand.HandOver(stranger));
-
-        assertEquals(Collections.nCopies(3, "the steward has to be on the list"), ann.refusals);
+        assertThrows(IllegalArgumentException.class, () -> ann.remove(ann.id, true));
+        assertThrows(IllegalArgumentException.class, () -> ann.remove(ann.id, false));
     }
 
     @Test
-    void readmissionByAnotherStewardGivesNoGrant() {
-        ann.obey(new MemberCommand.SetGrant(160));
-        ann.obey(new MemberCommand.Admit(List.of(stranger), false));
-        ann.obey(new MemberCommand.Expel(List.of(eve.id(), network.peer(98))));
-        ann.obey(new MemberCommand.HandOver(bob.id()));
-        meet(ann, bob);
-        List.of(3, 98, 99).forEach(bob::admit);
+    void anotherStewardKnowsWhoIsToGetNoGrant() {
+        PeerId neverListed = club.identity().id;
+        ann.run(node -> node.office().admit(List.of(stranger), null, club.now()));
+        ann.run(node -> node.office().remove(List.of(eve.id, neverListed), true, club.now()));
+        ann.propose(Club.ids(List.of(bob, ann, cy, dee)), false);
+        gatherWitnesses();
+        List.of(eve.id, neverListed).forEach(bob::admit);
 
-        assertEquals(160, bob.state.grantMicros());
-        assertEquals(List.of(), bob.state.expelled());
+        assertEquals(List.of(), membership(bob).expelled());
         assertEquals(
-                Set.of(bob.id(), laptop.id(), network.peer(98)),
-                bob.state.listed().stream().filter(bob.state::hasGrant).collect(Collectors.toSet()));
+                Set.of(bob.id, cy.id, dee.id, laptop.id, neverListed),
+                membership(bob).listed().stream()
+                        .filter(membership(bob)::hasGrant)
+                        .collect(Collectors.toSet()));
     }
 
     @Test
@@ -266,12 +302,12 @@ class ExpulsionTest {
                 .mapToObj(i ->
                         PeerId.of(ByteBuffer.allocate(PeerId.BYTES).putInt(i).array()))
                 .toList();
-        ann.obey(new MemberCommand.Admit(many));
-        ann.obey(new MemberCommand.Expel(many));
-        expel(ann, eve);
-        meet(ann, bob);
+        ann.run(node -> node.office().admit(many, 0L, club.now()));
+        ann.run(node -> node.office().remove(many, true, club.now()));
+        ann.remove(eve.id, true);
+        club.meet(ann, bob);
 
-        assertEquals(3, bob.state.listed().size());
-        assertTrue(bob.state.expelled().contains(eve.id()));
+        assertEquals(5, membership(bob).listed().size());
+        assertTrue(membership(bob).expelled().contains(eve.id));
     }
 }

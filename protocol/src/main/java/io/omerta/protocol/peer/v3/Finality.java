@@ -55,7 +55,7 @@ public record Finality(
                 PeerId witness = peers.get(i);
                 behind[i] += rivals.stream().anyMatch(rival -> slots.hasTestified(witness, rival)) ? 0 : 1;
             }
-            boolean isDecided = rivals.stream().anyMatch(rival -> slots.testimonies(rival) >= quorum);
+            boolean isDecided = slots.decided(slot) != null;
             undecided += isDecided ? 0 : 1;
             if (rivals.size() > 1) {
                 contests.add(contest(slots, slot, isDecided));
@@ -72,7 +72,7 @@ public record Finality(
                         slots.doubleTestimonies().get(peers.get(i))))
                 .toList();
         return new Finality(
-                history.members().steward(),
+                history.offices().present().steward(),
                 witnesses,
                 quorum,
                 undecided,

@@ -3,7 +3,8 @@ package io.omerta.protocol.peer.v3;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.Appointment;
-import io.omerta.protocol.members.ListProposal;
+import io.omerta.protocol.members.KeptList;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.exchange.Archive;
@@ -55,15 +56,27 @@ public final class Founding {
         Hash head = null;
         for (Map.Entry<PeerId, Long> balance : new TreeMap<>(balancesMicros).entrySet()) {
             if (balance.getValue() != 0) {
-                Statement admission = author.admission(head, balance.getKey(), balance.getValue());
+                Statement admission = author.firstAdmission(head, balance.getKey(), balance.getValue());
                 archive.add(admission);
                 history.add(requireNonNull(admission.fact(history::fact)));
                 head = admission.id();
             }
         }
         LedgerList list = new LedgerList(first, history.heads(steward.peerId()), 1);
-        ListProposal.Amended part = new ListProposal.Amended(grantMicros, list.extension());
-        return new Founding(reader, Membership.founding(steward, KEY_ID, List.copyOf(listed), part), store);
+        MemberList signed = MemberList.first(
+                steward.signer(),
+                steward.hasher(),
+                KEY_ID,
+                listed,
+                List.of(),
+                grantMicros,
+                list.extension(reader.network()));
+        Statement statement =
+                reader.read(MemberList.CODEC.toStruct(signed), refusal -> {}).orElseThrow();
+        archive.add(statement);
+        history.add(requireNonNull(statement.fact(history::fact)));
+        history.follow(LedgerList.origin(signed.appointment(), reader.hasher()));
+        return new Founding(reader, new KeptList(signed.appointment(), signed).membership(), store);
     }
 
     /** The store of one peer. All share their equal rows, and so belong to one thread. */

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a peer orders of its ledger. Commands about the list are {@link MemberCommand}s. */
+/** What the owner of a peer orders of its ledger. Commands about members and offices are {@link MemberCommand}s. */
 public sealed interface LedgerCommand {
     /**
      * Pays without a session. The peer first reconciles with the payee, if that answers soon.
@@ -48,7 +48,7 @@ public sealed interface LedgerCommand {
         }
     }
 
-    /** The steward signs an admission, whether the peer is listed or not. It creates at most the list's grant. */
+    /** The steward admits a peer with a grant of any size, and proposes no witnesses. */
     record Grant(PeerId member, long micros) implements LedgerCommand {
         private static final String NAME = "ledger-grant";
 
@@ -79,26 +79,6 @@ public sealed interface LedgerCommand {
         @Override
         public Input.Command toInput() {
             return input(NAME, ValueList.of(statements));
-        }
-    }
-
-    /** A restored steward need not wait for the peers that have not answered. */
-    record ConfirmRestore() implements LedgerCommand {
-        private static final String NAME = "ledger-confirm-restore";
-
-        @Override
-        public Input.Command toInput() {
-            return input(NAME);
-        }
-    }
-
-    /** Gives up admissions and seals that the newest member list names and nobody has, so that a new steward can sign a list. */
-    record AbandonLostHeads() implements LedgerCommand {
-        private static final String NAME = "ledger-abandon-lost-heads";
-
-        @Override
-        public Input.Command toInput() {
-            return input(NAME);
         }
     }
 
@@ -187,35 +167,39 @@ public sealed interface LedgerCommand {
         Value first = fields.size() > 0 ? fields.get(0) : null;
         Value second = fields.size() > 1 ? fields.get(1) : null;
         return switch (input.name()) {
-            case Pay.NAME, Pay.NAME_IF_AWAY -> first instanceof PeerId payee && second instanceof Value.Int micros
-                    ? new Pay(
-                            payee,
-                            micros.value(),
-                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null,
-                            input.name().equals(Pay.NAME_IF_AWAY))
-                    : null;
-            case Grant.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
-                    ? new Grant(member, micros.value())
-                    : null;
-            case Add.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
-                    ? new Add(member, micros.value())
-                    : null;
-            case Carry.NAME -> first instanceof ValueList statements
-                            && statements.elements().stream().allMatch(Struct.class::isInstance)
-                    ? new Carry(statements.elements(Struct.class))
-                    : null;
-            case ConfirmRestore.NAME -> new ConfirmRestore();
-            case AbandonLostHeads.NAME -> new AbandonLostHeads();
-            case Reprice.NAME -> first instanceof Value.Int rate && second instanceof Value.Int micros
-                    ? new Reprice(rate.value(), micros.value())
-                    : null;
+            case Pay.NAME, Pay.NAME_IF_AWAY ->
+                first instanceof PeerId payee && second instanceof Value.Int micros
+                        ? new Pay(
+                                payee,
+                                micros.value(),
+                                fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null,
+                                input.name().equals(Pay.NAME_IF_AWAY))
+                        : null;
+            case Grant.NAME ->
+                first instanceof PeerId member && second instanceof Value.Int micros
+                        ? new Grant(member, micros.value())
+                        : null;
+            case Add.NAME ->
+                first instanceof PeerId member && second instanceof Value.Int micros
+                        ? new Add(member, micros.value())
+                        : null;
+            case Carry.NAME ->
+                first instanceof ValueList statements
+                                && statements.elements().stream().allMatch(Struct.class::isInstance)
+                        ? new Carry(statements.elements(Struct.class))
+                        : null;
+            case Reprice.NAME ->
+                first instanceof Value.Int rate && second instanceof Value.Int micros
+                        ? new Reprice(rate.value(), micros.value())
+                        : null;
             case Abstain.NAME -> first instanceof Value.Int masks ? Abstain.of(masks.value()) : null;
             case Publish.NAME -> first instanceof ByteString statement ? new Publish(statement) : null;
-            case Send.NAME -> first instanceof PeerId to
-                            && second instanceof ValueList statements
-                            && statements.elements().stream().allMatch(ByteString.class::isInstance)
-                    ? new Send(to, statements.elements(ByteString.class))
-                    : null;
+            case Send.NAME ->
+                first instanceof PeerId to
+                                && second instanceof ValueList statements
+                                && statements.elements().stream().allMatch(ByteString.class::isInstance)
+                        ? new Send(to, statements.elements(ByteString.class))
+                        : null;
             default -> null;
         };
     }

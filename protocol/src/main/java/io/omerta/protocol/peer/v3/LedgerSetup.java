@@ -1,16 +1,17 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,7 +21,6 @@ import java.util.TreeMap;
  * @param reader of the network's statements. Simulated peers that share one pass messages without encoding them.
  * @param store empty, or that of an earlier run of this peer. Only one peer at a time may act on it.
  * @param founder whom an empty store takes for the steward until a member list reaches the ledger
- * @param firstMembers the member list of a peer whose journal has none
  * @param rateMicros the owner's price of an hour
  * @param introducedMicros the trust limits of a peer that has never run
  * @param forgivenPercent for how much unreachable time a consumer pays before it ends a rental, as a share of the time in which it
@@ -31,12 +31,13 @@ public record LedgerSetup(
         Reader reader,
         Store store,
         PeerId founder,
-        Membership firstMembers,
         long rateMicros,
         SortedMap<PeerId, Long> introducedMicros,
         int forgivenPercent,
         long memberMicros,
         V3Observer observer) {
+    private static final String RESTORED = "host.restored";
+
     public static final int FORGIVEN_PERCENT = 10;
     public static final int FORGIVEN_PERCENT_MAX = 50;
 
@@ -57,20 +58,19 @@ public record LedgerSetup(
 
     /** Of a peer that learns its member list from its owner's commands and its neighbours. */
     public static LedgerSetup of(Reader reader, Store store, PeerId founder, long rateMicros) {
-        return usual(reader, store, founder, Membership.NONE, rateMicros);
+        return usual(reader, store, founder, rateMicros);
     }
 
     /** @param store from {@link Founding#newStore} */
     public static LedgerSetup of(Founding founding, Store store, long rateMicros) {
-        return usual(founding.reader(), store, founding.appointment().steward(), founding.members(), rateMicros);
+        return usual(founding.reader(), store, founding.appointment().steward(), rateMicros);
     }
 
-    private static LedgerSetup usual(Reader reader, Store store, PeerId founder, Membership first, long rateMicros) {
+    private static LedgerSetup usual(Reader reader, Store store, PeerId founder, long rateMicros) {
         return new LedgerSetup(
                 reader,
                 store,
                 founder,
-                first,
                 rateMicros,
                 new TreeMap<>(),
                 FORGIVEN_PERCENT,
@@ -78,22 +78,26 @@ public record LedgerSetup(
                 V3Observer.NONE);
     }
 
-    /**
-     * Notes in a store that it comes from a backup. If the next peer on it is the steward, it signs no list, testimony or seal until it
-     * has reconciled with these peers and the listed members, or its owner {@link LedgerCommand.ConfirmRestore confirms}.
-     */
-    public static void markRestored(Store store, Collection<PeerId> knownPeers) {
-        Restoring.mark(store, knownPeers);
+    /** Notes in a store that it comes from a backup, for the next peer on it. See {@link LedgerNode#restored}. */
+    public static void markRestored(Store store) {
+        markIn(store).put(RESTORED, List.of());
+    }
+
+    static boolean takeRestoredMark(Store store) {
+        return markIn(store).remove(RESTORED) != null;
+    }
+
+    /** Nothing reads the row's list. */
+    private static Map<String, List<PeerId>> markIn(Store store) {
+        return store.summary(RESTORED, Codec.TEXT, Codec.listOf(PeerId.class));
     }
 
     public LedgerSetup withIntroduced(SortedMap<PeerId, Long> micros) {
-        return new LedgerSetup(
-                reader, store, founder, firstMembers, rateMicros, micros, forgivenPercent, memberMicros, observer);
+        return new LedgerSetup(reader, store, founder, rateMicros, micros, forgivenPercent, memberMicros, observer);
     }
 
     public LedgerSetup withForgivenPercent(int percent) {
-        return new LedgerSetup(
-                reader, store, founder, firstMembers, rateMicros, introducedMicros, percent, memberMicros, observer);
+        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, percent, memberMicros, observer);
     }
 
     /** Trusts a listed member for so many hours at this peer's price. */
@@ -104,21 +108,12 @@ public record LedgerSetup(
     }
 
     public LedgerSetup withMemberTrustMicros(long micros) {
-        return new LedgerSetup(
-                reader, store, founder, firstMembers, rateMicros, introducedMicros, forgivenPercent, micros, observer);
+        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, forgivenPercent, micros, observer);
     }
 
     public LedgerSetup withObserver(V3Observer other) {
         return new LedgerSetup(
-                reader,
-                store,
-                founder,
-                firstMembers,
-                rateMicros,
-                introducedMicros,
-                forgivenPercent,
-                memberMicros,
-                other);
+                reader, store, founder, rateMicros, introducedMicros, forgivenPercent, memberMicros, other);
     }
 
     public MoneyTerms terms() {

@@ -3,8 +3,9 @@ package io.omerta.protocol.peer.v3;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.members.ListProposal;
+import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
@@ -21,9 +22,11 @@ import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -52,8 +55,8 @@ public final class PeerLedger {
     private final StoredTrust trust;
     private final LedgerNode node;
     private final Deals deals;
-    private final MemberLists lists;
-    private final Restoring restoring;
+    private final Sightings sightings;
+    private final MemberCommands commands;
     private final Migrating migrating;
 
     private final LedgerNatives natives;
@@ -62,6 +65,8 @@ public final class PeerLedger {
     private @Nullable BiConsumer<PeerId, Parcel> sender;
     private long memberMicros;
     private boolean isActing;
+    private KeptList kept = KeptList.NONE;
+    private long memberChanges = -1;
     private long messagesSent;
 
     PeerLedger(LedgerSetup setup, NodeIdentity identity, MoneyObserver observer) {
@@ -74,11 +79,11 @@ public final class PeerLedger {
         this.node = new LedgerNode(new LedgerNode.Setup(
                 setup.reader(), identity.signer(), setup.store(), setup.founder(), limits, this::send));
         this.deals = new Deals(setup.store());
-        this.lists = new MemberLists(self, node, setup, clock);
-        this.restoring = new Restoring(self, node, setup.store(), clock);
+        this.sightings = new Sightings(setup.store(), node.history().roll()::isListed, clock);
+        this.commands = new MemberCommands(identity, node, setup, sightings, clock);
         this.migrating = new Migrating(setup.reader(), identity, node);
         this.natives = new LedgerNatives(identity, new Sales(setup, node, deals, trust, observer, clock));
-        this.readings = new Readings(self, node, deals, trust, setup.store());
+        this.readings = new Readings(identity, node, deals, trust, setup.store());
         node.observe(statement -> {
             noteSpending(statement);
             observer.heard(statement.struct());
@@ -97,12 +102,12 @@ public final class PeerLedger {
 
     /** The listed neighbours, those seen most first. */
     public List<PeerId> listedNeighbours() {
-        return lists.neighbours();
+        return sightings.neighbours();
     }
 
     /** The witnesses that this steward has removed and not named since. No place is filled with them. */
     public List<PeerId> removedWitnesses() {
-        return lists.removedWitnesses();
+        return commands.removedWitnesses();
     }
 
     /** Messages of the exchange since the start. */
@@ -134,16 +139,11 @@ public final class PeerLedger {
         if (command instanceof LedgerCommand.Pay pay) {
             setup.observer().paid(pay.payee(), pay.micros(), readings.requests().pay(pay, nowMillis));
         } else if (command instanceof LedgerCommand.Grant grant) {
-            node.office().admit(grant.member(), grant.micros(), nowMillis);
+            node.office().admit(List.of(grant.member()), grant.micros(), nowMillis);
         } else if (command instanceof LedgerCommand.Add add) {
             node.office().add(add.member(), add.totalMicros(), nowMillis);
         } else if (command instanceof LedgerCommand.Carry carry) {
             migrating.carry(carry, nowMillis);
-        } else if (command instanceof LedgerCommand.ConfirmRestore) {
-            restoring.end();
-            node.office().confirmRestore(nowMillis);
-        } else if (command instanceof LedgerCommand.AbandonLostHeads) {
-            lists.abandonLostHeads();
         } else if (command instanceof LedgerCommand.Reprice price) {
             LedgerSetup.requirePrices(price.rateMicros(), price.memberMicros());
             memberMicros = price.memberMicros();
@@ -192,8 +192,13 @@ public final class PeerLedger {
         sender = next;
     }
 
-    /** The first input. Times are by the host's clock, which may be set back. */
-    public void start(long nowMillis) {
+    /**
+     * The first input. Times are by the host's clock, which may be set back.
+     *
+     * @param ofJournal what {@link #listToKeep} has given last
+     */
+    public void start(KeptList ofJournal, long nowMillis) {
+        kept = ofJournal;
         clock.set(nowMillis);
     }
 
@@ -210,18 +215,27 @@ public final class PeerLedger {
     private void begin() {
         isActing = true;
         trust.start(setup.introducedMicros(), clock.seconds());
-        restoring.begin(lists.members().listed());
-        lists.follow();
+        if (LedgerSetup.takeRestoredMark(setup.store())) {
+            node.restored();
+        }
+        if (kept.appointment() != null && node.history().follows().origin() == null) {
+            node.history()
+                    .follow(LedgerList.origin(kept.appointment(), setup.reader().hasher()));
+        }
+        if (kept.list() != null
+                && !node.archive().holds(kept.list().id(setup.reader().hasher()))) {
+            var unused = node.submit(MemberList.CODEC.toStruct(kept.list()), clock.millis());
+        }
+        node.wake(clock.millis());
     }
 
     /** When the host is to call {@link #tick} next, or {@link #NO_TICK}. Any input may change it. */
     public long tickDueMillis() {
-        return isActing ? Math.min(node.wakeMillis(), restoring.dueMillis()) : clock.millis();
+        return isActing ? node.wakeMillis() : clock.millis();
     }
 
     public void tick(long nowMillis) {
         node.wake(nowMillis);
-        restoring.tick();
     }
 
     /** Once a day: the ledger may forget which locks belong to sessions other than these. */
@@ -232,17 +246,16 @@ public final class PeerLedger {
                     deal -> clock.seconds() > deal.lock().serveUntilSeconds() && !sessions.contains(deal.session()));
         }
         trust.save(clock.seconds());
-        lists.saveSeen();
+        sightings.save();
     }
 
     public void join(PeerId neighbour, long nowMillis) {
-        lists.join(neighbour);
-        restoring.join(neighbour);
+        sightings.join(neighbour);
         node.links().linkUp(neighbour, nowMillis);
     }
 
     public void leave(PeerId neighbour) {
-        lists.leave(neighbour);
+        sightings.leave(neighbour);
         node.links().linkDown(neighbour, clock.millis());
     }
 
@@ -256,27 +269,27 @@ public final class PeerLedger {
         }
     }
 
-    /** The member list in force. The host sets it after each start that finds one. */
-    public void follow(Membership members) {
-        lists.set(members);
-        if (isActing) {
-            restoring.listed(members.listed());
-            lists.follow();
-        }
+    /** Returns why the command has had no effect. */
+    public Optional<String> obey(MemberCommand command) {
+        return commands.obey(command);
     }
 
-    /** The ledger's part of a list that its node is about to sign. */
-    public ListProposal.Answer propose(ListProposal proposal) {
-        ListProposal.Answer answer = lists.propose(proposal);
-        if (answer instanceof ListProposal.Amended) {
-            restoring.end();
+    /** Call it after each input. Tells the observer of a change of the {@link #members}, and gives a member list that the journal lacks. */
+    public Optional<KeptList> listToKeep() {
+        if (!isActing || memberChanges == node.memberships().changes()) {
+            return Optional.empty();
         }
-        return answer;
-    }
-
-    /** The list in force is what this command of the owner has asked for. */
-    public void obeyed(MemberCommand command) {
-        lists.obeyed(command);
+        memberChanges = node.memberships().changes();
+        setup.observer().membersChanged();
+        if (node.office().isSteward()) {
+            sightings.note(node.history().roll().listed());
+        }
+        MemberList list = node.memberships().list();
+        if (list == null || list.equals(kept.list())) {
+            return Optional.empty();
+        }
+        kept = new KeptList(list.appointment(), list);
+        return Optional.of(kept);
     }
 
     /** The owner replaces the trust limit of a peer. */
@@ -297,6 +310,18 @@ public final class PeerLedger {
     }
 
     // ---- Reading
+
+    /** The same object until something changes. A store of release 0.5 lacks its member list until the node acts. */
+    public Membership members() {
+        return isActing || node.memberships().list() != null
+                ? node.memberships().present()
+                : kept.membership();
+    }
+
+    /** Whether a term that is not forced might never begin, or would leave payments waiting. */
+    public boolean needsForce() {
+        return commands.needsForce();
+    }
 
     /** The time of the latest input. */
     public long nowSeconds() {
@@ -335,24 +360,24 @@ public final class PeerLedger {
         return trust.belief();
     }
 
-    /** The introduced or named peers that are still trusted. */
-    public List<PeerId> anchors() {
-        return trust.anchors(clock.seconds());
-    }
-
     /** The trusted peers, and then the members that admission has made trusted: the witnesses and the listed neighbours. */
     public List<PeerId> meters() {
-        return Stream.of(belief().mostBelieved(clock.seconds()), neededPeers(), lists.neighbours())
+        return Stream.of(
+                        belief().mostBelieved(clock.seconds()),
+                        node.history().members().witnesses(),
+                        sightings.neighbours())
                 .flatMap(List::stream)
                 .filter(peer -> !peer.equals(self) && !belief().isExcluded(peer))
                 .distinct()
                 .toList();
     }
 
-    /** The other witnesses, to which a host keeps links. */
+    /** Those to which a host keeps links: the other witnesses, and the next members that a restored sole witness waits for. */
     public List<PeerId> neededPeers() {
-        return node.history().members().witnesses().stream()
-                .filter(witness -> !witness.equals(self))
+        return Stream.concat(
+                        node.history().members().witnesses().stream(),
+                        node.office().unheardPeers().stream().limit(Members.WITNESSES_MAX))
+                .filter(peer -> !peer.equals(self))
                 .toList();
     }
 

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.store.Codec;
@@ -38,15 +40,15 @@ public final class Readings {
     private final Wallets wallets;
     private final PayRequests requests;
 
-    Readings(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Store store) {
-        this.self = self;
+    Readings(NodeIdentity identity, LedgerNode node, Deals deals, StoredTrust trust, Store store) {
+        this.self = identity.peerId();
         this.owner = ownerIn(store);
         this.node = node;
         this.deals = deals;
         this.own = new OwnAccount(self, node, deals, store);
         this.repeats = new Repeats(store);
         this.wallets = new Wallets(self, node, deals, trust, own);
-        this.requests = new PayRequests(node, store);
+        this.requests = new PayRequests(identity, node, store);
         node.watch(own);
         node.watch(repeats);
     }
@@ -100,9 +102,13 @@ public final class Readings {
 
     /** What a member has had of its grant, also under protocol v2. */
     public long grantReceivedMicros(PeerId member) {
-        Base base = node.history().terms().base();
+        return grantReceivedMicros(node.history(), member);
+    }
+
+    static long grantReceivedMicros(History history, PeerId member) {
+        Base base = history.terms().base();
         Base.Opening opening = base == null ? null : base.opening(member);
-        return node.history().ledger().account(member).grantMicros() + (opening == null ? 0 : opening.grantHadMicros());
+        return history.ledger().account(member).grantMicros() + (opening == null ? 0 : opening.grantHadMicros());
     }
 
     /** The same for all that have had any. */
@@ -151,9 +157,12 @@ public final class Readings {
                 .map(this::transfer);
     }
 
-    /** The payments and locks that this node has repeated in the last 14 days. */
+    /** The payments and locks that this node has repeated in the last 14 days, without those whose id was paid already. */
     public List<Transfer> repeated(long nowMillis) {
-        return repeats.recent(nowMillis).stream().map(this::transfer).toList();
+        return repeats.recent(nowMillis).stream()
+                .map(this::transfer)
+                .filter(transfer -> transfer.state() != Transfer.State.DUPLICATE)
+                .toList();
     }
 
     public Finality finality(long nowMillis) {

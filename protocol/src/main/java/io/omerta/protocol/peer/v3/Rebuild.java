@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Fills a new store from the statements of an old one. It signs and sends nothing, and leaves the store of a restored node. */
 public final class Rebuild {
-    /** The table that keeps a request from being paid twice. Its rows never change. */
+    /** The table with the requests that release 0.5 has paid, whose payments do not name them. Its rows never change. */
     public static final String REQUESTS = "account.requests";
 
     /**
@@ -26,10 +26,12 @@ public final class Rebuild {
      */
     public static final List<String> NOTES = List.of(
             REQUESTS,
+            "follows.origin",
             "host.deals",
-            "host.list",
+            "host.last_seen",
             "host.removed_witnesses",
             "host.seen",
+            "members",
             "payer.receipts",
             "provider.loans",
             "trust.anchors",
@@ -46,7 +48,7 @@ public final class Rebuild {
     public Rebuild(LedgerSetup setup, NodeIdentity identity, long nowMillis) {
         this.nowMillis = nowMillis;
         this.resetLimits = StoredTrust.keepOnlyGivenLimits(setup.store());
-        LedgerSetup.markRestored(setup.store(), List.of());
+        LedgerSetup.markRestored(setup.store());
         this.ledger = setup.open(identity, MoneyObserver.none());
         ledger.node().fallSilent();
         ledger.advance(nowMillis);
@@ -67,9 +69,12 @@ public final class Rebuild {
     public Optional<String> differenceFrom(LedgerNode old) {
         History stored = old.history();
         History fresh = ledger.node().history();
-        // The newest list may still wait for statements.
-        fresh.follow(stored.members());
         try {
+            require(
+                    stored.offices().path().equals(fresh.offices().path())
+                            && stored.members().equals(fresh.members()),
+                    "the stored terms differ");
+            require(stored.roll().listed().equals(fresh.roll().listed()), "the stored members differ");
             compare(stored.ledger(), fresh.ledger(), stored);
             compare(stored.firm(), fresh.firm(), stored);
             require(stored.slots().unsealed().equals(fresh.slots().unsealed()), "the stored unsealed slots differ");

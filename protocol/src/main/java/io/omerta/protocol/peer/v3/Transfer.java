@@ -39,6 +39,8 @@ public record Transfer(
     public enum State {
         /** A rival has won its slot, and its payer has not repeated it. */
         DISPLACED,
+        /** An earlier payment has the same id of its payer, so this one pays nothing. */
+        DUPLICATE,
         /** Its payer lacks the money for it, or for a top-up. */
         WAITS,
         /** A lock that counts and has no outcome. */
@@ -80,7 +82,9 @@ public record Transfer(
             isFirm &= history.slots().decided(outcome) != null;
         }
         State state;
-        if (!ledger.isOnChain(id)) {
+        if (ledger.isDuplicate(origin)) {
+            state = State.DUPLICATE;
+        } else if (!ledger.isOnChain(id)) {
             state = State.DISPLACED;
         } else if (!ledger.counts(id) || waiting > 0) {
             state = State.WAITS;

@@ -21,10 +21,8 @@ public interface V3Observer {
     /** A {@link LedgerCommand} had no effect on the ledger. */
     default void refused(String why) {}
 
-    /** The ledger does not follow a member list. Whoever waits for the outcome of a command must tell this from its refusal. */
-    default void listIgnored(String why) {
-        refused(why);
-    }
+    /** {@link PeerLedger#members} may have changed. */
+    default void membersChanged() {}
 
     /** The provider waits until more is firm before it serves a lock. Told each time that the session asks. */
     default void limitReached(Hash lock, List<PeerId> missingWitnesses) {}

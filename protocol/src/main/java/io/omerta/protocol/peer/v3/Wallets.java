@@ -35,10 +35,13 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
         for (Transfer lock : open) {
             spending = spending.changed(lock, 0, lock.signedMicros());
         }
+        Account firm = node.history().firm().account(self);
+        long undecidedMicros =
+                account.grantMicros() + account.carriedMicros() - firm.grantMicros() - firm.carriedMicros();
         return new AccountSummary(
                 account.balanceMicros(),
                 node.spendableMicros(),
-                Math.max(0, account.balanceMicros() - own.unfirmMicros()),
+                Math.max(0, account.balanceMicros() - own.unfirmMicros() - undecidedMicros),
                 sum(open, lock -> lock.amountMicros() - lock.signedMicros()),
                 sum(received, Transfer::signedMicros),
                 sum(received, Transfer::waitingMicros),

@@ -10,6 +10,7 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.v3.exchange.Message;
+import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -47,7 +48,11 @@ class BadInputOnV3Test {
 
     private static void sendGarbage(Town town, Resident victim, int identities) {
         for (int i = 0; i < identities; i++) {
-            victim.ledger().receive(stranger(town, i), new Parcel.Bytes(new byte[] {1, 2, 3}), town.nowMillis);
+            victim.ledger()
+                    .receive(
+                            stranger(town, i),
+                            new Parcel.Bytes(new byte[] {MessageCodec.VERSION, 2, 3}),
+                            town.nowMillis);
         }
     }
 

@@ -10,7 +10,9 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Map.Entry;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -27,6 +29,10 @@ final class ByteStore implements Store {
     }
 
     private final Map<String, Map<ByteString, byte[]>> tables = new LinkedHashMap<>();
+
+    /** Of the rows of each table that an earlier program has written, until it is opened. */
+    final Map<String, String> earlierShapes = new LinkedHashMap<>();
+
     private final Use use;
 
     ByteStore(Use use) {
@@ -36,13 +42,34 @@ final class ByteStore implements Store {
     ByteStore copy() {
         ByteStore copy = new ByteStore(use);
         tables.forEach((name, table) -> copy.tables.put(name, new LinkedHashMap<>(table)));
+        copy.earlierShapes.putAll(earlierShapes);
         return copy;
+    }
+
+    /** As a host copies tables for a rebuild. */
+    ByteStore copyOf(List<String> names) {
+        ByteStore copy = copy();
+        copy.tables.keySet().retainAll(names);
+        return copy;
+    }
+
+    void put(String table, byte[] key, byte[] row) {
+        tables.computeIfAbsent(table, unused -> new LinkedHashMap<>()).put(ByteString.ofOwned(key), row);
     }
 
     @Override
     public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
         use.opened.add(name);
-        return new View<>(name, tables.computeIfAbsent(name, unused -> new LinkedHashMap<>()), keys, rows);
+        Map<ByteString, byte[]> table = tables.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+        String shape = earlierShapes.remove(name);
+        if (shape != null && !shape.equals(rows.shape())) {
+            Codec<V> earlier = rows.earlier().stream()
+                    .filter(codec -> codec.shape().equals(shape))
+                    .findAny()
+                    .orElseThrow(() -> new AssertionError("no codec reads " + name + " as " + shape));
+            table.replaceAll((key, row) -> rows.encode(earlier.decode(row)));
+        }
+        return new View<>(name, table, keys, rows);
     }
 
     @Override

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
@@ -21,11 +20,12 @@ import io.omerta.protocol.wire.Struct;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Whole peers of protocol v3 that are restored, sleep long, get a list before its statements, or have a wrong clock. */
+/** Whole peers of protocol v3 that are restored, sleep long, get a term before its statements, or have a wrong clock. */
 class MishapsOnV3Test {
     private static final long YEAR_MILLIS = 365_000L * DAY;
 
@@ -45,31 +45,38 @@ class MishapsOnV3Test {
     }
 
     @Test
-    void aRestoredStewardAsksTheMembersThatAreNotItsNeighbours() {
+    void aRestoredSoleWitnessHasItsHostLinkItToAllMembersAFewAtATime() {
         Town town = Town.founded(36, 1);
         Resident steward = town.get(0);
 
         steward.restore(steward.backup());
         town.get(3).pay(town.get(4), CREDIT);
-        town.run(5 * MINUTE);
+        for (int round = 0; round < 3; round++) {
+            town.run(MINUTE);
+            assertEquals(0, town.get(4).firmMicros(town.get(3).payments.get(0)));
+            town.linkNeeded(steward);
+        }
+        town.run(MINUTE);
 
-        assertEquals(List.of(), steward.node().office().unheardPeers());
-        assertTrue(town.get(4).ledger().firm().counts(town.get(3).payments.get(0)));
+        assertEquals(List.of(), steward.ledger().neededPeers());
+        assertEquals(CREDIT, town.get(4).firmMicros(town.get(3).payments.get(0)));
     }
 
     @Test
-    void aRestoredStewardAsksAnAbsentMemberOnceAnHourAndNoMoreOnceItHasAnswered() {
+    void aRestoredSoleWitnessIsIdleWhileAMemberIsAbsentAndGoesOnOnceItHasAnswered() {
         Town town = Town.founded(6, 1);
         Resident steward = town.get(0);
         town.split(town.get(3));
         steward.restore(steward.backup());
+        town.linkNeeded(steward);
         town.run(3 * DAY);
         long sent = steward.ledger().messagesSent();
 
         town.run(10 * HOUR);
-        assertEquals(town.ids(3, 4), steward.node().office().unheardPeers());
-        assertTrue(steward.ledger().messagesSent() - sent <= 30);
+        assertEquals(town.ids(3, 4), steward.ledger().neededPeers());
+        assertEquals(sent, steward.ledger().messagesSent());
         town.heal();
+        town.linkNeeded(steward);
         town.run(3 * DAY);
 
         assertEquals(List.of(), steward.node().office().unheardPeers());
@@ -110,30 +117,7 @@ class MishapsOnV3Test {
     }
 
     @Test
-    void aRestoredStewardWhoseListNamesALostAdmissionSaysSoAndGoesOnWhenItsOwnerConfirms() {
-        Town town = Town.empty(3);
-        Resident steward = town.get(0);
-        admit(town, 1, 2);
-        Resident.Backup backup = steward.backup();
-        town.isLost = (from, frame) -> Town.isOfLedger(frame);
-        admit(town, 2, 3);
-        steward.order(new MemberCommand.SetWitnesses(List.of()));
-        town.run(5);
-        town.isLost = (from, frame) -> false;
-        steward.restore(backup);
-        town.run(MINUTE);
-
-        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
-        assertTrue(steward.refusals.get(0).contains("nobody has sent admissions or seals"), steward.refusals.get(0));
-        steward.order(new LedgerCommand.ConfirmRestore());
-        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
-        town.run(MINUTE);
-
-        town.residents.forEach(member -> assertEquals(2 * BALANCE, town.get(1).balanceOf(member)));
-    }
-
-    @Test
-    void anAppointedStewardSealsWhatTheFormerWitnessesHaveDecided() {
+    void aForcedAppointmentKeepsWhatItKnowsTheFormerWitnessesToHaveDecided() {
         Town town = Town.empty(3);
         Resident cheat = town.get(1);
         Resident successor = town.get(2);
@@ -149,10 +133,8 @@ class MishapsOnV3Test {
         town.run(MINUTE);
         assertTrue(successor.ledger().firm().counts(payment));
 
-        Appointment appointment = new Appointment(successor.id, "second");
-        cheat.order(new MemberCommand.Follow(appointment));
-        successor.order(new MemberCommand.Follow(appointment));
-        successor.order(new MemberCommand.Admit(town.ids(1, 2)));
+        successor.order(new MemberCommand.Appoint("second", true));
+        cheat.follow(successor);
         town.run(HOUR);
 
         assertEquals(List.of(successor.id), cheat.witnesses());
@@ -161,21 +143,27 @@ class MishapsOnV3Test {
     }
 
     @Test
-    void aSuccessorWhoseListHasOvertakenItsStatementsStillGivesANewcomerItsGrant() {
-        Town town = Town.empty(4);
-        admit(town, 1, 2);
-        town.isLost = (from, frame) -> Town.isOfLedger(frame);
+    void aSuccessorWhoseTermHasOvertakenItsSealsKnowsTheMembersAndActsOnceItHasTheRest() {
+        Town town = Town.admitted(4, 2);
+        Resident successor = town.get(1);
+        town.split(successor);
+        town.get(0).pay(town.get(2), CREDIT);
         admit(town, 2, 3);
-        town.get(0).order(new MemberCommand.HandOver(town.get(1).id));
-        town.run(5);
+        town.get(0).order(new MemberCommand.HandOver(successor.id));
 
-        town.get(1).order(new MemberCommand.Admit(town.ids(3, 4)));
-        town.isLost = (from, frame) -> false;
-        town.run(2 * DAY);
+        successor.order(new MemberCommand.Notice(
+                town.get(0).id, town.get(0).node().memberships().notice()));
+        successor.order(new MemberCommand.Admit(town.ids(3, 4)));
 
-        assertEquals(List.of(), town.get(1).refusals);
-        town.assertAgreement();
-        town.residents.forEach(member -> assertEquals(BALANCE, town.get(2).balanceOf(member)));
+        assertEquals(Optional.of(successor.id), successor.members().steward());
+        assertTrue(successor.members().isListed(town.get(2).id));
+        assertTrue(successor.refusals.get(0).startsWith("this node is still fetching"), successor.refusals.get(0));
+        town.heal();
+        town.run(MINUTE);
+        successor.order(new MemberCommand.Admit(town.ids(3, 4)));
+        town.run(HOUR);
+        town.assertSettled();
+        assertEquals(BALANCE, town.get(2).balanceOf(town.get(3)));
     }
 
     @Test
@@ -279,25 +267,5 @@ class MishapsOnV3Test {
         town.run(5 * MINUTE);
 
         assertTrue(rental.isRunning(), rental.vmState());
-    }
-
-    @Test
-    void aSplitIsSealedAfterThreeDaysAlthoughTheStewardsClockWasAheadWhenItSawIt() {
-        Town town = Town.founded(5, 4);
-        Resident cheat = town.get(4);
-        cheat.order(new LedgerCommand.Abstain(Set.of(Role.PAYER)));
-        town.get(0).clockAheadMillis = YEAR_MILLIS;
-        town.split(town.get(0), town.get(1));
-        town.get(0).order(LedgerCommand.Publish.of(cheat.author().payment(null, town.get(0).id, 1, 0)));
-        town.get(2).order(LedgerCommand.Publish.of(cheat.author().payment(null, town.get(2).id, 1, 0)));
-        town.run(MINUTE);
-        town.heal();
-        town.run(MINUTE);
-        assertEquals(1, cheat.node().history().slots().unsealed().size());
-
-        town.get(0).clockAheadMillis = 0;
-        town.run(5 * DAY);
-
-        assertEquals(Set.of(), cheat.node().history().slots().unsealed());
     }
 }

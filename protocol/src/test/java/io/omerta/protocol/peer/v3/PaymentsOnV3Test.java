@@ -215,7 +215,7 @@ class PaymentsOnV3Test {
                 .toList();
         for (Statement rival : rivals) {
             holder.order(LedgerCommand.Publish.of(rival));
-            holder.order(LedgerCommand.Publish.of(liar.author().testimony(List.of(rival.id()))));
+            holder.order(LedgerCommand.Publish.of(liar.author().testimony(null, List.of(rival.id()))));
         }
         town.get(2).pay(town.get(3), CREDIT);
         town.run(MINUTE);

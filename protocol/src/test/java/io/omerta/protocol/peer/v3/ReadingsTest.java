@@ -109,8 +109,9 @@ class ReadingsTest {
         Store store = stores.get(2);
         Map<Hash, Long> unfirm = store.summary("account.unfirm", Codec.HASH, Codec.LONG);
         assertFalse(unfirm.isEmpty());
-        unfirm.keySet().forEach(id -> store.summary("account.open", Codec.HASH, Codec.FLAG)
-                .put(id, true));
+        unfirm.keySet()
+                .forEach(id ->
+                        store.summary("account.open", Codec.HASH, Codec.FLAG).put(id, true));
         unfirm.clear();
         store.summary("account.unfirm_total", Codec.TEXT, Codec.LONG).clear();
         payee.restart();
@@ -282,7 +283,7 @@ class ReadingsTest {
         for (Resident payee : List.of(town.get(2), town.get(3))) {
             Statement rival = liar.author().payment(null, payee.id, CREDIT, town.nowMillis);
             town.get(4).order(LedgerCommand.Publish.of(rival));
-            town.get(4).order(LedgerCommand.Publish.of(liar.author().testimony(List.of(rival.id()))));
+            town.get(4).order(LedgerCommand.Publish.of(liar.author().testimony(null, List.of(rival.id()))));
         }
 
         assertNotNull(finality(town, town.get(4)).witnesses().get(1).proof());

@@ -11,7 +11,9 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.AddressBook;
@@ -129,10 +131,31 @@ final class Resident {
     }
 
     void restore(Backup backup) {
+        Store restored = copyOf(backup.store());
+        LedgerSetup.markRestored(restored);
+        rollBack(new Backup(restored, backup.journal()));
+    }
+
+    /** Runs from a disk snapshot or a copy of its folder, and cannot know that. */
+    void rollBack(Backup backup) {
         store = copyOf(backup.store());
         journal = new ArrayList<>(backup.journal());
-        LedgerSetup.markRestored(store, List.of());
         restart();
+    }
+
+    /** Only its key and its journal are left. */
+    void loseHistory() {
+        restore(new Backup(new HeapStore(), journal));
+    }
+
+    /** Its owner takes the invite of another peer. */
+    void follow(Resident inviter) {
+        Choice choice = requireNonNull(inviter.members().choice());
+        order(new MemberCommand.Follow(choice.at(node().office().nextChoiceMillis(town.nowMillis))));
+    }
+
+    void force(List<PeerId> witnesses) {
+        order(new MemberCommand.SetWitnesses(witnesses, List.of(), true));
     }
 
     private static Store copyOf(Store store) {
@@ -199,6 +222,15 @@ final class Resident {
 
     LedgerNode node() {
         return ledger().node();
+    }
+
+    Membership members() {
+        return peer.members();
+    }
+
+    /** What a payment has firmly paid. */
+    long firmMicros(Hash payment) {
+        return ledger().firm().paidMicros(payment);
     }
 
     List<PeerId> witnesses() {

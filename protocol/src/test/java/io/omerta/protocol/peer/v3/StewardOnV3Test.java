@@ -6,33 +6,20 @@ import static io.omerta.protocol.peer.v3.Town.DAY;
 import static io.omerta.protocol.peer.v3.Town.HOUR;
 import static io.omerta.protocol.peer.v3.Town.MINUTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A steward's commands on whole peers of protocol v3. */
 class StewardOnV3Test {
-    private static Town admitted(int size) {
-        Town town = Town.empty(size);
-        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
-        town.get(0).order(new MemberCommand.Admit(town.ids(1, size)));
-        town.run(5);
-        return town;
-    }
-
-    private static void assertPaymentsBecomeFirm(Town town, Resident payer, Resident payee) {
-        payer.pay(payee, CREDIT);
-        town.run(11 * MINUTE);
-        assertTrue(payee.ledger().firm().counts(payer.payments.get(payer.payments.size() - 1)));
-    }
 
     @Test
     void aNewcomerHasItsGrantAndItsVmWithinASecondOfItsAdmission() {
@@ -73,7 +60,7 @@ class StewardOnV3Test {
 
     @Test
     void theGrantRisesForEverybodyAndNeverFalls() {
-        Town town = admitted(4);
+        Town town = Town.admitted(4, 4);
 
         town.get(0).order(new MemberCommand.SetGrant(BALANCE - 1));
         town.get(0).order(new MemberCommand.SetGrant(2 * BALANCE));
@@ -132,7 +119,7 @@ class StewardOnV3Test {
         town.get(0).order(new MemberCommand.SetGrant(BALANCE));
         town.get(0).order(new MemberCommand.Admit(town.ids(1, 2)));
         town.run(5);
-        assertPaymentsBecomeFirm(town, town.get(0), town.get(1));
+        town.assertPaymentsBecomeFirm(town.get(0), town.get(1));
 
         town.get(0).order(new MemberCommand.HandOver(town.get(1).id));
         town.run(5);
@@ -142,54 +129,31 @@ class StewardOnV3Test {
         town.assertAgreement();
         assertEquals(town.ids(1, 2), town.get(2).witnesses());
         assertEquals(BALANCE + CREDIT, town.get(2).ledger().firm().freeMicros(town.get(1).id));
-        assertPaymentsBecomeFirm(town, town.get(2), town.get(0));
+        town.assertPaymentsBecomeFirm(town.get(2), town.get(0));
     }
 
     @Test
     void anAppointedStewardKeepsTheGrantAndAllBalances() {
-        Town town = admitted(3);
-        assertPaymentsBecomeFirm(town, town.get(1), town.get(2));
+        Town town = Town.admitted(3, 3);
+        town.assertPaymentsBecomeFirm(town.get(1), town.get(2));
         town.split(town.get(0));
-        Appointment appointment = new Appointment(town.get(2).id, "second");
 
-        town.get(1).order(new MemberCommand.Follow(appointment));
-        town.get(2).order(new MemberCommand.Follow(appointment));
+        town.get(2).order(new MemberCommand.Appoint("second", true));
+        town.get(1).follow(town.get(2));
         town.get(2).restart();
         assertEquals(BALANCE + CREDIT, town.get(1).balanceOf(town.get(2)));
-        town.get(2).order(new MemberCommand.Admit(town.ids(1, 2)));
         town.run(2 * MINUTE);
 
         assertEquals(town.ids(2, 3), town.get(1).witnesses());
         assertEquals(BALANCE, town.get(1).peer().members().grantMicros());
         assertEquals(BALANCE, town.get(1).balanceOf(town.get(0)));
-        assertPaymentsBecomeFirm(town, town.get(1), town.get(2));
+        town.assertPaymentsBecomeFirm(town.get(1), town.get(2));
         assertEquals(BALANCE + 2 * CREDIT, town.get(1).balanceOf(town.get(2)));
     }
 
     @Test
-    void aRestoredStewardPaysAtOnceButSignsNoListUntilItsOwnerConfirms() {
-        Town town = admitted(3);
-        Resident steward = town.get(0);
-        Resident.Backup backup = steward.backup();
-        town.split(town.get(2));
-
-        steward.restore(backup);
-        steward.pay(town.get(1), CREDIT);
-        town.run(HOUR);
-        steward.restart();
-        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
-
-        assertEquals(town.ids(2, 3), steward.node().office().unheardPeers());
-        assertTrue(steward.refusals.get(0).startsWith("this node was restored"));
-        assertEquals(BALANCE + CREDIT, steward.balanceOf(town.get(1)));
-        assertFalse(steward.ledger().firm().counts(steward.payments.get(0)));
-        steward.order(new LedgerCommand.ConfirmRestore());
-        assertTrue(steward.ledger().firm().counts(steward.payments.get(0)));
-    }
-
-    @Test
-    void aRestoredStewardLearnsItsLaterListAndGoesOnOnceAllHaveAnswered() {
-        Town town = admitted(4);
+    void aRestoredStewardLearnsItsLaterAdmissionsAndGoesOn() {
+        Town town = Town.admitted(4, 4);
         Resident steward = town.get(0);
         Resident.Backup backup = steward.backup();
         steward.order(new MemberCommand.SetGrant(2 * BALANCE));
@@ -206,50 +170,30 @@ class StewardOnV3Test {
     }
 
     @Test
-    void aListThatIsLostOnItsWayIsOfferedAgainAMinuteLater() {
-        Town town = admitted(3);
+    void aTermThatIsLostOnItsWayIsAnnouncedWithinAMinute() {
+        Town town = Town.admitted(3, 3);
         town.run(HOUR);
         town.isCut = (from, to) -> true;
         town.get(0).order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
-        town.run(30);
+        town.run(20);
         town.isCut = (from, to) -> false;
         assertEquals(1, town.get(2).witnesses().size());
 
-        town.run(31);
+        town.run(41);
 
         assertEquals(town.ids(0, 3), town.get(2).witnesses());
     }
 
     @Test
-    void aListThatWasLostWithARestoreIsNotRequestedForEver() {
-        Town town = admitted(3);
-        Resident steward = town.get(0);
-        Resident.Backup backup = steward.backup();
-        steward.order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
-        steward.restore(backup);
-        town.run(10 * MINUTE);
-        List<Resident> senders = new ArrayList<>();
-        town.isLost = (from, frame) -> !Town.isOfLedger(frame) && !senders.add(from);
-
-        town.run(HOUR);
-
-        assertEquals(0, senders.size());
-        town.residents.forEach(member -> assertEquals(town.ids(0, 1), member.witnesses()));
-        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
-        town.run(5);
-        assertEquals(2 * BALANCE, town.get(2).balanceOf(town.get(1)));
-    }
-
-    @Test
-    void aListIsStillFetchedAfterItsRequestsWereLostForMinutes() {
-        Town town = admitted(3);
-        town.get(0).order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
+    void aTermIsStillFetchedAfterItsAnnouncementsWereLostToo() {
+        Town town = Town.admitted(3, 3);
         town.isCut = (from, to) -> true;
+        town.get(0).order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
         town.run(5 * MINUTE);
         town.isCut = (from, to) -> false;
         assertEquals(1, town.get(2).witnesses().size());
 
-        town.run(61);
+        town.run(DAY);
 
         assertEquals(town.ids(0, 3), town.get(2).witnesses());
     }
@@ -277,8 +221,8 @@ class StewardOnV3Test {
                 town.run(5);
             }
         }
-        Appointment appointment = new Appointment(town.get(3).id, "second");
-        town.residents.forEach(each -> each.order(new MemberCommand.Follow(appointment)));
+        town.get(3).order(new MemberCommand.Appoint("second", true));
+        Stream.of(0, 1, 2, 4).forEach(index -> town.get(index).follow(town.get(3)));
         town.get(3)
                 .order(new MemberCommand.Admit(
                         town.residents.stream().map(each -> each.id).toList(), false));
@@ -305,11 +249,71 @@ class StewardOnV3Test {
         steward.order(new MemberCommand.Admit(town.ids(1, 4)));
         steward.order(new MemberCommand.Admit(town.ids(4, 5)));
         steward.order(new MemberCommand.SetWitnesses(town.ids(2, 5)));
+        town.run(5);
 
         steward.order(new MemberCommand.Admit(town.ids(5, 7)));
+        town.run(5);
 
         assertEquals(
                 town.ids(2, 5),
                 steward.witnesses().subList(1, steward.witnesses().size()));
+    }
+
+    @Test
+    void admissionPassesOverMembersThatTheStewardHasNotSeenForTwoWeeks() {
+        for (int days : List.of(13, 15)) {
+            Town town = Town.admitted(5, 3);
+            Resident steward = town.get(0);
+            town.split(town.get(2));
+            town.run((long) days * DAY);
+            steward.restart();
+
+            steward.order(new MemberCommand.Admit(town.ids(3, 4)));
+            town.run(5);
+
+            assertEquals(days < 14 ? 4 : 1, steward.witnesses().size(), days + " days");
+            steward.order(new MemberCommand.Admit(town.ids(4, 5)));
+            assertEquals(4, steward.witnesses().size());
+            assertEquals(days < 14, steward.witnesses().contains(town.get(2).id));
+        }
+    }
+
+    @Test
+    void theTwoWeeksOfAMemberThatASuccessorHasNeverSeenBeginWithItsTerm() {
+        Town town = Town.empty(4);
+        Resident successor = town.get(1);
+        town.split(town.get(2));
+        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, 3)));
+        town.get(0).order(new MemberCommand.HandOver(successor.id));
+        town.run(15 * DAY);
+
+        successor.order(new MemberCommand.Admit(town.ids(3, 4)));
+
+        assertTrue(successor.members().isListed(town.get(3).id));
+        assertEquals(List.of(successor.id), successor.witnesses());
+    }
+
+    @Test
+    void namingThePresentWitnessesSignsNothing() {
+        Town town = Town.admitted(4, 4);
+        Resident steward = town.get(0);
+        Hash digest = steward.node().archive().digest();
+
+        steward.order(new MemberCommand.SetWitnesses(steward.witnesses()));
+        town.get(1).order(new MemberCommand.SetWitnesses(steward.witnesses()));
+
+        assertEquals(digest, steward.node().archive().digest());
+        assertEquals(List.of(), steward.refusals);
+        assertTrue(town.get(1).refusals.get(0).startsWith("only the steward"));
+    }
+
+    @Test
+    void aFounderAdmitsNobodyBeforeItHasSignedItsMemberList() {
+        Town town = Town.empty(2);
+
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, 2)));
+
+        assertTrue(town.get(0).refusals.get(0).startsWith("this node has no member list yet"));
     }
 }

@@ -94,8 +94,9 @@ class StoreOnV3Test {
                     town.split(one, other);
                 }
                 case 8 -> town.heal();
-                case 9 -> town.residents.forEach(
-                        each -> each.order(new MemberCommand.SetWitnesses(List.of(one.id, other.id))));
+                case 9 ->
+                    town.residents.forEach(
+                            each -> each.order(new MemberCommand.SetWitnesses(List.of(one.id, other.id))));
                 default -> town.residents.forEach(each -> each.order(new MemberCommand.HandOver(other.id)));
             }
             int seconds = List.of(1, 2, 30, 11 * MINUTE).get(random.nextInt(4));
@@ -153,7 +154,7 @@ class StoreOnV3Test {
         List<Hash> rivals = payer.payments.subList(1, 3);
         town.get(3)
                 .order(new LedgerCommand.Publish(
-                        town.get(3).author().testimony(rivals).bytes()));
+                        town.get(3).author().testimony(null, rivals).bytes()));
         pause.run();
 
         // A stranger overdraws its account.
@@ -210,7 +211,11 @@ class StoreOnV3Test {
 
         Set<String> unused = new TreeSet<>(use.opened);
         unused.removeAll(use.written);
-        assertEquals(Set.of(), unused, "tables without a row");
+        // Only release 0.5 wrote the first. The roll waits for nothing that a node takes a statement without.
+        assertEquals(
+                Set.of(Rebuild.REQUESTS, "roll.waiting.count", "roll.waiting.last", "roll.waiting.links"),
+                unused,
+                "tables without a row");
     }
 
     @Test
@@ -227,6 +232,7 @@ class StoreOnV3Test {
             reads.add(use.historyReads - before);
         }
 
-        assertTrue(reads.get(1) <= reads.get(0) && reads.get(1) < 30, reads.toString());
+        // Most reads go along the two terms, once for the ledgers and once for the roll.
+        assertTrue(reads.get(1) <= reads.get(0) && reads.get(1) < 80, reads.toString());
     }
 }

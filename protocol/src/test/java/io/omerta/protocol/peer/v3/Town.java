@@ -17,7 +17,9 @@ import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
@@ -121,12 +123,25 @@ final class Town {
 
     static Town empty(int size, Supplier<Store> stores) {
         Town town = new Town(size, LedgerTerms.STANDARD);
-        PeerId founder = town.get(0).id;
-        for (Resident resident : town.residents) {
-            resident.begin(stores.get(), store -> LedgerSetup.of(town.reader, store, founder, RATE));
+        town.follow(stores);
+        return town;
+    }
+
+    void follow(Supplier<Store> stores) {
+        PeerId founder = get(0).id;
+        for (Resident resident : residents) {
+            resident.begin(stores.get(), store -> LedgerSetup.of(reader, store, founder, RATE));
             resident.take(new MemberCommand.Follow(new Appointment(founder, "first")).toInput());
-            town.residents.subList(0, resident.index).forEach(other -> town.link(resident, other));
+            residents.subList(0, resident.index).forEach(other -> link(resident, other));
         }
+        run(5);
+    }
+
+    /** The same after the steward has admitted the first peers with a grant. From four on, that makes four witnesses. */
+    static Town admitted(int size, int listed) {
+        Town town = empty(size);
+        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, listed)));
         town.run(5);
         return town;
     }
@@ -153,6 +168,24 @@ final class Town {
         other.neighbours.add(one);
         one.take(new PeerCommand.NeighbourJoined(other.id).toInput());
         other.take(new PeerCommand.NeighbourJoined(one.id).toInput());
+    }
+
+    /** Opens the links that a host keeps for its ledger. */
+    void linkNeeded(Resident owner) {
+        List<PeerId> needed = owner.ledger().neededPeers();
+        residents.stream()
+                .filter(other ->
+                        needed.contains(other.id) && !owner.neighbours.contains(other) && !isCut.test(owner, other))
+                .forEach(other -> link(owner, other));
+    }
+
+    /** Changes who is separated from the others, with no moment in which all are joined. */
+    void resplit(Resident... side) {
+        BiPredicate<Resident, Resident> wasCut = isCut;
+        split(side);
+        residents.forEach(one -> one.neighbours.stream()
+                .filter(other -> wasCut.test(one, other) && !isCut.test(one, other))
+                .forEach(other -> one.take(new PeerCommand.NeighbourJoined(other.id).toInput())));
     }
 
     /** Separates some peers from the others. Those that were neighbours notice it. */
@@ -210,5 +243,24 @@ final class Town {
                 assertEquals(get(0).balanceOf(account), resident.balanceOf(account));
             }
         }
+    }
+
+    /** They agree on terms and members too, and nothing waits. */
+    void assertSettled() {
+        assertAgreement();
+        for (Resident resident : residents) {
+            History history = resident.node().history();
+            assertEquals(
+                    get(0).node().history().offices().path(), history.offices().path(), "peer " + resident.index);
+            assertEquals(get(0).members().listed(), resident.members().listed(), "peer " + resident.index);
+            assertEquals(Map.of(), Obstacle.all(history), "peer " + resident.index);
+        }
+    }
+
+    void assertPaymentsBecomeFirm(Resident payer, Resident payee) {
+        int before = payer.payments.size();
+        payer.pay(payee, CREDIT);
+        run(11 * MINUTE);
+        assertEquals(CREDIT, payee.firmMicros(payer.payments.get(before)));
     }
 }

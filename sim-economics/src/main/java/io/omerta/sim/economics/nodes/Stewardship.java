@@ -218,6 +218,6 @@ final class Stewardship {
     }
 
     private void follow(List<PeerId> witnesses, long grantMicros) {
-        history.follow(new Members(STEWARD, witnesses, grantMicros, List.of()));
+        history.assume(new Members(STEWARD, witnesses, grantMicros, List.of()));
     }
 }

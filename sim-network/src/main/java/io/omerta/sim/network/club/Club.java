@@ -7,12 +7,17 @@ import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.Programs;
+import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.session.Identities;
 import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.session.history.Dossier;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
@@ -38,6 +43,8 @@ final class Club {
     final MoneyTerms terms;
     final Programs programs;
     final StatementReader reader;
+    final Reader ledgerReader;
+    final Dossier dossier = new Dossier(this::node);
 
     private final List<Member> members = new ArrayList<>();
     private final Map<PeerId, Integer> numbers = new LinkedHashMap<>();
@@ -71,6 +78,18 @@ final class Club {
         spec.without().forEach(rules::remove);
         this.terms =
                 MoneyTerms.ofGrace((long) spec.graceDays() * MoneyTerms.DAY).with(rules);
+        LedgerTerms ledger =
+                new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), spec.ledger().without());
+        this.ledgerReader = new Reader(
+                new io.omerta.protocol.v3.statement.Network(Hash.of(new byte[Hash.BYTES]), terms, ledger),
+                identities.hasher(),
+                identities.verifier());
+    }
+
+    /** A member has just put back its backup or its keys. */
+    void lostDisk(int node) {
+        member(node).lossMinutes.add(minute());
+        dossier.restored(node, new Archive(member(node).store.copy(), ledgerReader)::holds);
     }
 
     Member member(int node) {

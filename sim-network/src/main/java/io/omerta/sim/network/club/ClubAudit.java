@@ -3,6 +3,7 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.Findings;
+import io.omerta.sim.network.session.history.Ruling;
 import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
@@ -215,6 +216,7 @@ final class ClubAudit {
                         "firm.share",
                         "share of earnings that are firm",
                         judged == null ? Double.NaN : judged.firmShare())));
+        seen.addAll(Ruling.observations("club", judged == null ? null : judged.ruling));
         for (Excuse excuse : Excuse.values()) {
             seen.add(new Observation(
                     excuse.metric(),

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The network keys of a club's nodes. At each wake-up it does what their meshes do, by the decisions of {@link KeyAccess}. */
@@ -24,61 +26,94 @@ final class ClubKeys {
     private final ClubTrade.Commands commands;
     private final KeyAccess[] access;
 
+    private record Folder(KeyAccess access, Choice choice, int invite) {}
+
     /** By node and minute. */
-    private final Map<List<Integer>, KeyAccess> backups = new LinkedHashMap<>();
+    private final Map<List<Integer>, Folder> backups = new LinkedHashMap<>();
 
     private final BitSet closing = new BitSet();
     private final BitSet defiant = new BitSet();
-    private Appointment appointment;
+
+    /** The number of the appointment whose invite each owner has taken last; 0 for the founding. */
+    private final int[] invites;
+
+    /** What the folder of each node says that it follows. */
+    private final Choice[] choices;
+
     private int appointments;
+    private int keys;
 
     ClubKeys(Club club, ClubTrade trade, ClubTrade.Commands commands) {
         this.club = club;
         this.trade = trade;
         this.commands = commands;
-        this.appointment = new Appointment(club.peer(ClubPlan.STEWARD), FIRST.id());
-        this.access = club.plan
-                .members()
-                .mapToObj(node -> invited(node, appointment, FIRST))
-                .toArray(KeyAccess[]::new);
+        Appointment founding = new Appointment(club.peer(ClubPlan.STEWARD), FIRST.id());
+        this.invites = new int[club.count()];
+        this.choices = new Choice[club.count()];
+        this.access = new KeyAccess[club.count()];
+        club.plan.members().forEach(node -> configure(node, Choice.of(founding), FIRST));
     }
 
-    /** The latest. */
-    Appointment appointment() {
-        return appointment;
+    /** Whether a node's owner has taken an invite since the last appointment was asked for. */
+    boolean hasNewestInvite(int node) {
+        return invites[node] == appointments;
     }
 
-    /** The one that a node's owner has accepted. */
-    Appointment appointment(int node) {
-        return access[node].list().appointment().orElseThrow();
+    /** What a node follows when it starts. */
+    Choice choice(int node) {
+        return choices[node];
     }
 
-    /** A member changes the network key by hand, and is the steward of those that take its invite. */
-    void appoint(int node) {
-        SharedKey key = new SharedKey(ByteString.of(
-                ByteBuffer.allocate(SharedKey.BYTES).putInt(++appointments).array()));
-        appointment = new Appointment(club.peer(node), key.id());
-        access[node] = invited(node, appointment, key);
+    /** A running member asks to be appointed under a new network key. */
+    void appoint(int node, boolean isForced) {
+        commands.give(node, new MemberCommand.Appoint(keyOf(++keys).id(), isForced).toInput(), 0);
+    }
+
+    /** Its node has done so. It changes to that key, and has an invite for the others. */
+    void changeKey(int node) {
+        invites[node] = ++appointments;
+        configure(node, presentChoice(node), keyOf(keys));
+    }
+
+    private static SharedKey keyOf(int number) {
+        return new SharedKey(ByteString.of(
+                ByteBuffer.allocate(SharedKey.BYTES).putInt(number).array()));
     }
 
     KeyAccess of(int node) {
         return access[node];
     }
 
-    private KeyAccess invited(int node, Appointment under, SharedKey key) {
-        return new KeyAccess(club.member(node).identity, Membership.under(under), List.of(key), List.of());
+    private void configure(int node, Choice choice, SharedKey key) {
+        choices[node] = choice;
+        access[node] = new KeyAccess(club.member(node).identity, Membership.under(choice), List.of(key), List.of());
     }
 
-    void takeInvite(int node, int inviter) {
-        access[node] = invited(node, appointment(inviter), access[inviter].key());
+    /** @param chosenMillis 0 for a node that begins with this invite */
+    void takeInvite(int node, int inviter, long chosenMillis) {
+
+        invites[node] = invites[inviter];
+        configure(node, presentChoice(inviter).at(chosenMillis), access[inviter].key());
+    }
+
+    /** The node may not yet have taken the last choice of its folder. */
+    private Choice presentChoice(int node) {
+        return Optional.ofNullable(club.member(node).peer)
+                .map(Peer::members)
+                .map(Membership::choice)
+                .filter(choice -> choice.chosenMillis() >= choices[node].chosenMillis())
+                .orElse(choices[node]);
     }
 
     void backUp(int node, int minute) {
-        backups.put(List.of(node, minute), access[node]);
+        backups.put(List.of(node, minute), new Folder(access[node], choices[node], invites[node]));
     }
 
     void restoreBackup(int node, int minute) {
-        access[node] = Objects.requireNonNull(backups.get(List.of(node, minute)));
+        Folder folder = Objects.requireNonNull(backups.get(List.of(node, minute)));
+        access[node] = folder.access();
+        choices[node] = folder.choice();
+        invites[node] = folder.invite();
     }
 
     /** From now on a node ignores lists, and trades with whoever lets it. */
@@ -90,9 +125,7 @@ final class ClubKeys {
     void follow(int node) {
         Peer peer = club.member(node).peer;
         KeyAccess before = access[node];
-        if (peer == null
-                || peer.members().number() <= before.list().number()
-                || !peer.members().appointment().equals(before.list().appointment())) {
+        if (peer == null || peer.members().list() == null || peer.members().equals(before.list())) {
             return;
         }
         KeyAccess next = with(node, peer.members(), List.of());
@@ -146,16 +179,19 @@ final class ClubKeys {
     }
 
     private void sendNotice(int from, int to) {
-        Membership list = access[from].list();
-        if (!defiant.get(from) && list.number() > access[to].list().number()) {
-            if (club.member(to).obstacle.isEmpty()) {
-                commands.give(to, new MemberCommand.Notice(ByteString.of(list.notice())).toInput(), 0);
-            } else {
-                access[to]
-                        .list()
-                        .afterNotice(list.notice(), club.member(to).identity)
-                        .ifPresent(next -> access[to] = with(to, next, List.of()));
-            }
+        Membership known = access[from].list();
+        if (!defiant.get(from)
+                && known.list() != null
+                && (known.number() != access[to].list().number()
+                        || !known.keyIds().equals(access[to].list().keyIds()))) {
+            ClubLedgers.ledger(club.member(from))
+                    .ifPresent(ledger -> commands.give(
+                            to,
+                            new MemberCommand.Notice(
+                                            club.peer(from),
+                                            ledger.memberships().notice())
+                                    .toInput(),
+                            0));
         }
     }
 }

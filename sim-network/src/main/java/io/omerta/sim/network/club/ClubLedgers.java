@@ -14,8 +14,6 @@ import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Kind;
-import io.omerta.protocol.v3.statement.Network;
-import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -35,7 +33,7 @@ final class ClubLedgers {
     private final ClubParts parts;
     private final Club club;
     private final ClubSpec.Ledger settings;
-    private final Reader reader;
+
     private final Copies copies;
     private final ClubOwners owners;
     private final ClubAudit audit;
@@ -46,11 +44,6 @@ final class ClubLedgers {
         this.club = parts.club();
         this.settings = settings;
 
-        LedgerTerms terms = new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), settings.without());
-        this.reader = new Reader(
-                new Network(Hash.of(new byte[Hash.BYTES]), club.terms, terms),
-                club.identities.hasher(),
-                club.identities.verifier());
         this.copies = new Copies(club);
         this.owners = new ClubOwners(parts, context.streams());
         this.audit = new ClubAudit(parts, copies);
@@ -65,14 +58,14 @@ final class ClubLedgers {
 
     Machine node(Member member) {
         Watch watch = new Watch(member);
-        PeerId steward = parts.keys().appointment(member.node).steward();
+
         Peer.Setup setup = new Peer.Setup(
                 member.identity,
                 member.chain,
                 club.spec.protocol().known(),
                 club.addresses(),
                 parts.trade().vms(member),
-                LedgerSetup.of(reader, member.store, steward, Club.RATE_MICROS)
+                LedgerSetup.of(club.ledgerReader, member.store, club.peer(ClubPlan.STEWARD), Club.RATE_MICROS)
                         .withMemberTrustMicros(
                                 settings.memberTrustNanos() / VirtualTime.SECOND * Club.RATE_MICROS / MoneyTerms.HOUR)
                         .withObserver(watch),
@@ -116,7 +109,7 @@ final class ClubLedgers {
 
     List<Observation> observations() {
         ClubReport report = new ClubReport(club, parts.trade(), parts.steward());
-        return Stream.of(audit.observations(), report.observations(), report.ofLedger())
+        return Stream.of(audit.observations(), report.observations(), report.ofLedger(), owners.observations())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -134,6 +127,7 @@ final class ClubLedgers {
         public void taken(Statement statement) {
             hasNews = true;
             copies.taken(member, statement);
+            club.dossier.taken(member.node, ledger(member).orElseThrow().history(), statement);
             if (statement.kind() == Kind.ADMISSION
                     && copies.fact(statement.id()) instanceof Fact.Admission admission
                     && admission.member().equals(club.peer(member.node))) {
@@ -160,13 +154,13 @@ final class ClubLedgers {
         }
 
         private void noteFirm(LedgerNode ledger) {
+            club.dossier.read(member.node, ledger.history());
             for (Deal deal : member.sales) {
                 MoneyLock lock = deal.lock;
                 if (deal.firmNanos < 0
                         && lock != null
                         && ledger.history().firm().counts(lock.id())) {
                     deal.firmNanos = club.nowNanos();
-                    deal.witnesses = ledger.history().members().witnesses();
                 }
             }
         }

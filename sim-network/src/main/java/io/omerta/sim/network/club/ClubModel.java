@@ -69,7 +69,7 @@ final class ClubModel implements ReplicationModel {
                     plan.members().forEach(other -> computers.connect(node, other, false));
                     if (durableStateLost) {
                         club.member(node).restoreKeys();
-                        club.member(node).lossMinutes.add(club.minute());
+                        club.lostDisk(node);
                     }
                 }
             }
@@ -82,7 +82,7 @@ final class ClubModel implements ReplicationModel {
         }
         Member member = club.member(node);
         trade.restarted(node);
-        command(node, new MemberCommand.Follow(keys.appointment(node)).toInput(), 0);
+        command(node, new MemberCommand.Follow(keys.choice(node)).toInput(), 0);
         return ledgers.node(member);
     }
 
@@ -145,9 +145,7 @@ final class ClubModel implements ReplicationModel {
     private void invite(Member member, int inviter) {
         if (inviter >= 0 && !steward.isUnwanted(member.node)) {
 
-            member.inviter = inviter;
-
-            keys.takeInvite(member.node, inviter);
+            keys.takeInvite(member.node, inviter, 0);
         }
     }
 
@@ -170,14 +168,14 @@ final class ClubModel implements ReplicationModel {
             case RESTORES_BACKUP -> {
                 computers.switchOff(member.node);
                 member.restoreBackup(event.other());
-                member.lossMinutes.add(event.minute());
+                club.lostDisk(member.node);
                 keys.restoreBackup(member.node, event.other());
                 membership.lostDisk(member.node);
             }
             case RESTORES_KEYS -> {
                 computers.switchOff(member.node);
                 member.restoreKeys();
-                member.lossMinutes.add(event.minute());
+                club.lostDisk(member.node);
                 invite(member, event.other());
 
                 membership.lostDisk(member.node);

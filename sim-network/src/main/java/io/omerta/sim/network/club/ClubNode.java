@@ -31,7 +31,7 @@ final class ClubNode implements Machine {
         if (member.isCopy) {
             member.isCopy = false;
             member.restoredMinute = club.minute();
-            LedgerSetup.markRestored(member.store, member.inviter < 0 ? List.of() : List.of(club.peer(member.inviter)));
+            LedgerSetup.markRestored(member.store);
         }
         this.peer = new Peer(setup, observer, UnaryOperator.identity(), club.programs);
     }

@@ -1,16 +1,24 @@
 package io.omerta.sim.network.club;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Obstacle;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.SessionWorkload;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.stats.Observation;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the owners of nodes do by hand. They confirm a restore, try their grant at once, replace witnesses and appoint a steward. No node
- * does any of that by itself.
+ * What the owners of nodes do by hand. They try their grant at once, replace witnesses, appoint a steward, and force a term
+ * when their node offers that and something waits for it. No node does any of that by itself.
  */
 final class ClubOwners {
     private static final int PATIENCE_MINUTES = 2 * Habit.DAY;
@@ -42,6 +50,13 @@ final class ClubOwners {
     private final int goodbyeMinutes;
     private final BitSet haveTried = new BitSet();
     private int nextListMinute;
+    private boolean hasAppointed;
+
+    /** Who has asked to be appointed at the last wake-up, or -1. */
+    private int appointee = -1;
+
+    /** The forced terms that were ordered while over two thirds of the witnesses had not left. */
+    private int forcedWithQuorum;
 
     ClubOwners(ClubParts parts, RandomStreams streams) {
         this.parts = parts;
@@ -69,22 +84,35 @@ final class ClubOwners {
 
     /** The members agree on one successor, and each takes its invite on meeting somebody who has. */
     void appoint(int minute) {
-        if (manner != Manner.NEVER && minute < club.plan.settledMinute()) {
-            running()
-                    .filter(node -> hasNewestInvite(node) && wantsAnotherSteward(node, minute))
-                    .filter(node -> meets(node).findAny().isPresent())
-                    .findFirst()
-                    .ifPresent(this::appointItself);
+        running()
+                .forEach(node -> ClubLedgers.ledger(club.member(node))
+                        .ifPresent(ledger -> steward.noteHandovers(
+                                node, ledger.history().offices().handovers())));
+        if (appointee >= 0) {
+            parts.keys().changeKey(appointee);
+            appointee = -1;
         }
         for (int round = 0; round < club.count(); round++) {
-            running().filter(node -> !hasNewestInvite(node)).forEach(node -> meets(node)
-                    .filter(this::hasNewestInvite)
-                    .findFirst()
-                    .ifPresent(inviter -> {
-                        parts.keys().takeInvite(node, inviter);
-                        follow(node);
-                    }));
+            running()
+                    .filter(node -> !hasNewestInvite(node))
+                    .forEach(node -> meets(node)
+                            .filter(this::hasNewestInvite)
+                            .findFirst()
+                            .ifPresent(inviter -> follow(node, inviter)));
         }
+        if (manner != Manner.NEVER && minute < club.plan.settledMinute() && minute >= nextListMinute) {
+            started()
+                    .filter(node -> hasNewestInvite(node)
+                            && club.member(node).neighbours.cardinality() > 0
+                            && wantsAnotherSteward(node, minute))
+                    .findFirst()
+                    .ifPresent(node -> appointItself(node, minute));
+        }
+    }
+
+    /** The running nodes whose {@code status} can be read. */
+    private IntStream started() {
+        return running().filter(node -> club.member(node).peer != null);
     }
 
     private IntStream meets(int node) {
@@ -92,7 +120,7 @@ final class ClubOwners {
     }
 
     private boolean hasNewestInvite(int node) {
-        return parts.keys().appointment(node).equals(parts.keys().appointment());
+        return parts.keys().hasNewestInvite(node);
     }
 
     /** Friends know whether the steward is away or only unreachable, and do not depose one that is there. */
@@ -100,19 +128,105 @@ final class ClubOwners {
         int present = steward.inOffice();
         boolean isAway = club.plan.hasBeenAway(present, ClubPlan.Kind.LEAVES, 0, minute)
                 || club.plan.hasBeenAway(present, ClubPlan.Kind.HOLIDAY, SILENT_MINUTES, minute);
-        return list(node).hasConflict() || (isAway && gone(node, minute).contains(club.peer(present)));
+        // One whose appointment cannot begin, or was overtaken or lost, asks again.
+        boolean isWanted = node == present
+                ? hasAppointed && !ledger(node).office().isSteward()
+                : isAway && gone(node, minute).contains(club.peer(present));
+        return isWanted
+                && ledger(node).office().termRefusal(mustForce(node, minute)).isEmpty();
     }
 
-    private void appointItself(int node) {
+    private void appointItself(int node, int minute) {
         steward.note(ClubPlan.Kind.IS_APPOINTED, node, steward.inOffice());
-        parts.keys().appoint(node);
-        follow(node);
-        nextListMinute = club.minute() + 1;
+        parts.keys().appoint(node, forces(node, minute));
+        hasAppointed = true;
+        appointee = node;
+        lookAgain(minute);
     }
 
-    private void follow(int node) {
-        parts.commands().give(node, new MemberCommand.Follow(parts.keys().appointment()).toInput(), 0);
+    private void lookAgain(int minute) {
+        nextListMinute = minute + ClubSteward.ADMISSION_MINUTES;
+        parts.agenda().wakeAt(minute + 1L);
+        parts.agenda().wakeAt(nextListMinute);
+    }
+
+    private void follow(int node, int inviter) {
+        parts.keys()
+                .takeInvite(
+                        node,
+                        inviter,
+                        ClubLedgers.ledger(club.member(node))
+                                .map(ledger -> ledger.office().nextChoiceMillis(clockMillis(node)))
+                                .orElse(clockMillis(node)));
+        parts.commands().give(node, new MemberCommand.Follow(parts.keys().choice(node)).toInput(), 0);
         parts.agenda().wakeAt(club.minute() + 1L);
+    }
+
+    private long clockMillis(int node) {
+        return SessionWorkload.clockMillis(club.network.clockNanos(node));
+    }
+
+    // ---- Force
+
+    /** Whether something waits at a node that no term with sign-offs would end, as far as its owner can tell, and the node offers force. */
+    private boolean mustForce(int node, int minute) {
+        History history = ledger(node).history();
+        Terms terms = history.offices();
+        Collection<Obstacle> waits = Obstacle.all(history).values();
+        if (waits.isEmpty() && terms.proposed().isEmpty()) {
+            return false;
+        }
+        PeerId self = club.peer(node);
+        List<PeerId> gone = gone(node, minute);
+        List<Hash> own = terms.proposed().stream()
+                .filter(term -> term.signer().equals(self))
+                .map(Term::id)
+                .toList();
+        List<PeerId> able = terms.present().witnesses().stream()
+                .filter(witness -> terms.signOffsIn(terms.present()).stream()
+                        .filter(signed -> signed.witness().equals(witness))
+                        .findAny()
+                        .map(signed -> own.contains(signed.successor()))
+                        .orElse(witness.equals(self)
+                                || !(gone.contains(witness)
+                                        || witness.equals(terms.present().steward()))))
+                .toList();
+        return (waits.stream().anyMatch(Obstacle::needsForce)
+                        || !history.terms().isQuorum(terms.present(), able)
+                        || givesUpRestore(node, minute))
+                && requireNonNull(club.member(node).peer).ledger().needsForce();
+    }
+
+    /** Whether the owner of a restored sole witness stops waiting for the members that have not answered. */
+    private boolean givesUpRestore(int node, int minute) {
+        Member member = club.member(node);
+        return !ledger(node).office().unheardPeers().isEmpty()
+                && minute >= member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES);
+    }
+
+    /** The same as {@link #mustForce}, for an owner that is about to give the command. */
+    private boolean forces(int node, int minute) {
+        if (!mustForce(node, minute)) {
+            return false;
+        }
+        History history = ledger(node).history();
+        List<PeerId> remaining = club.plan
+                .members()
+                .filter(other ->
+                        !steward.isUnwanted(other) && !club.plan.hasBeenAway(other, ClubPlan.Kind.LEAVES, 0, minute))
+                .mapToObj(club::peer)
+                .toList();
+        forcedWithQuorum += history.terms().isQuorum(history.offices().present(), remaining) ? 1 : 0;
+        club.member(node).hasConfirmedRisk |= givesUpRestore(node, minute);
+        club.dossier.forcedInOffice();
+        return true;
+    }
+
+    List<Observation> observations() {
+        return List.of(Observation.count(
+                "club.forced_with_quorum",
+                "terms forced while over two thirds of the witnesses had not left",
+                forcedWithQuorum));
     }
 
     /** Whom a node's owner takes for gone. */
@@ -122,8 +236,8 @@ final class ClubOwners {
                 .filter(other -> manner == Manner.PROMPTLY
                         && club.plan.hasBeenAway(other, ClubPlan.Kind.LEAVES, goodbyeMinutes, minute))
                 .mapToObj(club::peer);
-        long clockMillis = SessionWorkload.clockMillis(club.network.clockNanos(node));
-        return Stream.concat(saidGoodbye, ledger(node).office().silentWitnesses(clockMillis).stream())
+
+        return Stream.concat(saidGoodbye, ledger(node).office().silentWitnesses(clockMillis(node)).stream())
                 .toList();
     }
 
@@ -132,9 +246,7 @@ final class ClubOwners {
     void act(int minute) {
         int office = steward.inOffice();
         if (club.network.isAwake(office) && minute >= nextListMinute && actAsSteward(office, minute)) {
-            nextListMinute = minute + ClubSteward.ADMISSION_MINUTES;
-            parts.agenda().wakeAt(minute + 1L);
-            parts.agenda().wakeAt(nextListMinute);
+            lookAgain(minute);
         }
         running().filter(node -> node >= club.plan.founders()).forEach(node -> tryGrant(node, minute));
     }
@@ -142,21 +254,15 @@ final class ClubOwners {
     /** Returns whether the owner has given a command. */
     private boolean actAsSteward(int office, int minute) {
         Member member = club.member(office);
-        if (ledger(office).office().isRestoring()) {
-            int waitMinutes = member.isPatient ? PATIENCE_MINUTES : ClubSteward.ADMISSION_MINUTES;
-            parts.agenda().wakeAt((long) member.restoredMinute + waitMinutes);
-            if (minute >= member.restoredMinute + waitMinutes) {
-                member.hasConfirmedRisk = true;
-                parts.commands().give(office, new LedgerCommand.ConfirmRestore().toInput(), 0);
-                return true;
-            }
-            return false;
+        if (!ledger(office).office().unheardPeers().isEmpty()) {
+            parts.agenda()
+                    .wakeAt((long) member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES));
         }
-        Membership list = list(office);
-        return !list.hasConflict()
-                && list.appointment().equals(Optional.of(parts.keys().appointment()))
-                && list.steward().equals(Optional.of(club.peer(office)))
-                && (steward.act(minute) || (manner != Manner.NEVER && replaceWitnesses(office, minute)));
+        return hasNewestInvite(office)
+                && list(office).steward().equals(Optional.of(club.peer(office)))
+                && (steward.act(minute)
+                        || ((manner != Manner.NEVER || givesUpRestore(office, minute))
+                                && replaceWitnesses(office, minute)));
     }
 
     private boolean replaceWitnesses(int office, int minute) {
@@ -164,7 +270,9 @@ final class ClubOwners {
         List<PeerId> witnesses = ledger(office).history().members().witnesses();
         List<PeerId> gone =
                 gone(office, minute).stream().filter(peer -> !peer.equals(self)).toList();
-        if (witnesses.stream().noneMatch(gone::contains)) {
+        boolean isForced = mustForce(office, minute);
+        if ((!isForced && witnesses.stream().noneMatch(gone::contains))
+                || ledger(office).office().termRefusal(isForced).isPresent()) {
             return false;
         }
         List<PeerId> candidates = Stream.concat(
@@ -180,7 +288,8 @@ final class ClubOwners {
         witnesses.stream()
                 .filter(gone::contains)
                 .forEach(peer -> steward.note(ClubPlan.Kind.IS_REPLACED_AS_WITNESS, club.node(peer), office));
-        parts.commands().give(office, new MemberCommand.SetWitnesses(next).toInput(), 0);
+        parts.commands()
+                .give(office, new MemberCommand.SetWitnesses(next, List.of(), forces(office, minute)).toInput(), 0);
         return true;
     }
 

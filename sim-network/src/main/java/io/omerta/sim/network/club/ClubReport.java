@@ -54,7 +54,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "lost disks",
                         count(ClubPlan.Kind.RESTORES_BACKUP) + count(ClubPlan.Kind.RESTORES_KEYS)),
                 Observation.count(
-                        "club.risky_restores", "restores that the owner confirmed although peers were silent", (double)
+                        "club.risky_restores", "restored sole witnesses whose owners ended the wait by force", (double)
                                 club.plan
                                         .members()
                                         .filter(node -> club.member(node).hasConfirmedRisk)
@@ -216,8 +216,9 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
 
     private String text(ClubPlan.Event event) {
         return switch (event.kind()) {
-            case JOINS -> (event.other() < 0 ? "founds the club" : "is invited by " + club.name(event.other())) + " ("
-                    + club.plan.habit(event.member()) + ")";
+            case JOINS ->
+                (event.other() < 0 ? "founds the club" : "is invited by " + club.name(event.other())) + " ("
+                        + club.plan.habit(event.member()) + ")";
             case BACKS_UP -> "makes a backup";
             case HOLIDAY -> "is on holiday";
             case LEAVES -> "leaves for good";
@@ -226,8 +227,8 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
             case IS_APPOINTED -> "is appointed in place of the steward " + club.name(event.other());
             case IS_REPLACED_AS_WITNESS -> "is taken off the witnesses by " + club.name(event.other());
             case IS_CUT_OFF -> "is on the smaller side of a partition";
-            case HAS_WRONG_CLOCK -> "has a clock that is " + Math.abs(event.other()) + " s "
-                    + (event.other() > 0 ? "fast" : "slow");
+            case HAS_WRONG_CLOCK ->
+                "has a clock that is " + Math.abs(event.other()) + " s " + (event.other() > 0 ? "fast" : "slow");
             case POWER_CUT -> "loses power";
             case RESTORES_BACKUP -> "loses its disk and restores the backup";
             case RESTORES_KEYS -> "loses its disk and restores its keys with an invite of " + club.name(event.other());

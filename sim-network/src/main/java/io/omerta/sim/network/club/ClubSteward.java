@@ -3,19 +3,24 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.node.Office;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The owner of whichever node is the steward: admits newcomers, and expels and hands over as the plan intends. */
 final class ClubSteward {
-    /** How often the steward looks for newcomers. A restored one first has so long to get its last list back. */
+    /** How often the steward looks for newcomers. A restored one first has so long to get its statements back. */
     static final int ADMISSION_MINUTES = 5;
 
     private final Club club;
@@ -26,6 +31,7 @@ final class ClubSteward {
     private final List<ClubPlan.Event> intentions;
     private final List<ClubPlan.Event> done = new ArrayList<>();
     private final BitSet unwanted = new BitSet();
+    private final Set<Hash> seenHandovers = new LinkedHashSet<>();
 
     ClubSteward(Club club, ClubKeys keys, ClubTrade.Commands commands, RandomStreams streams) {
         this.club = club;
@@ -63,6 +69,22 @@ final class ClubSteward {
         done.add(new ClubPlan.Event(club.minute(), club.minute(), member, kind, by));
     }
 
+    /** The members take a handover for done once it has begun at one that follows their last appointment. */
+    void noteHandovers(int node, List<Term> handovers) {
+        for (Term term : handovers) {
+            if (term.key() == null
+                    && keys.hasNewestInvite(node)
+                    && seenHandovers.add(term.id())
+                    && term.equals(handovers.getLast())) {
+                note(ClubPlan.Kind.BECOMES_STEWARD, club.node(term.steward()), club.node(term.signer()));
+            }
+        }
+    }
+
+    private Office office(int node) {
+        return ClubLedgers.ledger(club.member(node)).orElseThrow().office();
+    }
+
     /** Returns whether the steward has given a command. */
     boolean act(int minute) {
         int node = inOffice();
@@ -71,6 +93,7 @@ final class ClubSteward {
         if (peer == null
                 || !peer.members().steward().equals(Optional.of(club.peer(node)))
                 || !member.obstacle.isEmpty()
+                || (peer.members().list() != null && office(node).actRefusal().isPresent())
                 || member.neighbours.isEmpty()
                 || minute < member.restoredMinute + ADMISSION_MINUTES) {
             return false;
@@ -80,7 +103,9 @@ final class ClubSteward {
             if (minute >= intention.minute()
                     && minute < intention.until()
                     && carryOut(intention, node, peer.members())) {
-                note(intention.kind(), intention.member(), node);
+                if (intention.kind() == ClubPlan.Kind.IS_EXPELLED) {
+                    note(intention.kind(), intention.member(), node);
+                }
                 return true;
             }
         }
@@ -124,8 +149,9 @@ final class ClubSteward {
                 ? staysLinkedWithout(member)
                 : club.member(steward).neighbours.get(member)
                         && club.member(member).obstacle.isEmpty()
-                        && !unwanted.get(member);
-        if (member == steward || !list.isListed(peer) || list.hasConflict() || !isPossible) {
+                        && !unwanted.get(member)
+                        && office(steward).termRefusal(false).isEmpty();
+        if (member == steward || !list.isListed(peer) || !isPossible) {
             return false;
         }
         if (expels) {

@@ -32,15 +32,13 @@ final class Copies implements Computers.Partings {
     }
 
     void taken(Member member, Statement statement) {
-        if (statement.kind() == Kind.TESTIMONY) {
-            return;
-        }
+
         Fact fact = statement.fact(signed::get);
         if (fact == null) {
             throw new IllegalStateException(club.name(member.node) + " has taken the invalid " + statement);
         }
         signed.putIfAbsent(fact.id(), fact);
-        if (statement.kind() != Kind.SEAL) {
+        if (isAboutMoney(fact)) {
             member.takenNanos.put(fact.id(), club.nowNanos());
         }
         if (statement.kind() == Kind.RELEASE) {
@@ -48,6 +46,10 @@ final class Copies implements Computers.Partings {
             releasesDueSeconds.put(fact.id(), lock.dueSeconds());
             releasedLocks.add(lock.id());
         }
+    }
+
+    private static boolean isAboutMoney(Fact fact) {
+        return fact instanceof Fact.Candidate || fact instanceof Fact.Admission;
     }
 
     @Override
@@ -84,9 +86,7 @@ final class Copies implements Computers.Partings {
 
     /** Each after those that it names. */
     List<Fact> all() {
-        return signed.values().stream()
-                .filter(fact -> !(fact instanceof Fact.Seal))
-                .toList();
+        return signed.values().stream().filter(Copies::isAboutMoney).toList();
     }
 
     boolean isHeld(Fact fact, BitSet members) {

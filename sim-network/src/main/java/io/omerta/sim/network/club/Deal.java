@@ -2,9 +2,7 @@ package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A rental between two members, as far as it has come. */
@@ -33,9 +31,6 @@ final class Deal {
 
     /** When the lock became firm in its provider's ledger; -1 until then. */
     long firmNanos = -1;
-
-    /** Who the witnesses were then. */
-    List<PeerId> witnesses = List.of();
 
     /** Whether an expulsion has ended it. */
     boolean isCutShort;

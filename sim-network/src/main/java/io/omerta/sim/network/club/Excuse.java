@@ -12,13 +12,13 @@ enum Excuse {
     ABSENT_PAYER("contested payments that a departed payer could not repeat or top up"),
     /** A restored member has spent the same money twice, or its income was lost. Its last entries wait. */
     NEGATIVE_SUM("debts of accounts that have signed for more than they have"),
-    /** An owner confirmed the restore of a steward, which then signed a rival of a list that it had forgotten. */
-    CONFLICTING_LISTS("differences between ledgers under conflicting member lists"),
-    /** Such witnesses count as lying in unsealed slots. */
-    RESTORED_WITNESSES("firm locks that were lost, because over a third of their witnesses were restored or replaced"),
-    NO_QUORUM("earnings that are not firm, because a third of the witnesses are gone"),
-    /** The steward seals such a slot only when every witness has testified. */
-    SPLIT_WITNESSES("earnings that are not firm, because restores have split the remaining witnesses");
+
+    /** The judge's cause: restored witnesses have signed for two rivals. */
+    RESTORED_WITNESSES("firm locks that were lost, because over a third of their witnesses were restored"),
+    FORCED_TERM("firm locks that were lost, because an owner forced a term"),
+    NO_QUORUM("earnings that are not firm, because witnesses that are gone or wait have not signed"),
+    /** Only a forced term ends that. */
+    SPLIT_WITNESSES("earnings that are not firm, because the remaining witnesses are split");
 
     final String label;
 

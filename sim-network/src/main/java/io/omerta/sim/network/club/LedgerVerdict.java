@@ -4,14 +4,18 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.v3.ledger.Ledger;
-import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.UnpaidTime;
+import io.omerta.sim.network.session.history.Dossier;
+import io.omerta.sim.network.session.history.FirmPayment;
 import io.omerta.sim.network.session.history.PlainSums;
+import io.omerta.sim.network.session.history.Ruling;
 import io.omerta.sim.network.session.history.SignedSums;
 import io.omerta.sim.network.session.history.SignedSums.Transfer;
 import java.util.BitSet;
@@ -25,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the ledgers of a club's remaining members show at one moment. Each is read as its node last had it. */
 final class LedgerVerdict {
@@ -38,6 +43,10 @@ final class LedgerVerdict {
     final Findings earnings = new Findings();
     final Findings firmness = new Findings();
     final Map<Excuse, Long> excusedMicros = new EnumMap<>(Excuse.class);
+
+    /** Null unless the ledgers agree. */
+    @Nullable
+    Ruling ruling;
 
     private final Club club;
     private final Copies copies;
@@ -63,7 +72,9 @@ final class LedgerVerdict {
         this.first = staying.nextSetBit(0);
         this.history = node(first).history();
         List<Fact> all = copies.all();
-        all.stream().filter(fact -> copies.isHeld(fact, staying)).forEach(signed::add);
+        all.stream()
+                .filter(fact -> copies.isHeld(fact, staying) && !isCancelled(fact))
+                .forEach(signed::add);
         judgeLosses(all);
         judgeEarnings();
         if (judgeAgreement()) {
@@ -109,6 +120,11 @@ final class LedgerVerdict {
     }
 
     // ---- What has survived
+
+    /** An admission of a former steward that its successor has not pinned. The judge says whether it was decided. */
+    private boolean isCancelled(Fact fact) {
+        return fact instanceof Fact.Admission admission && !history.counts(admission);
+    }
 
     private void judgeLosses(List<Fact> all) {
         for (Fact fact : all) {
@@ -185,21 +201,16 @@ final class LedgerVerdict {
 
     /** Returns whether one ledger can stand for all. */
     private boolean judgeAgreement() {
-        boolean hasConflict = staying.stream().anyMatch(member -> list(member).hasConflict());
-        long excused = 0;
+
         for (int member : staying.stream().skip(1).toArray()) {
             History other = node(member).history();
             String pair = club.name(first) + " and " + club.name(member);
-            if (hasConflict && !other.members().equals(history.members())) {
-                excused = Math.max(excused, difference(history.ledger(), other.ledger()));
-                continue;
-            }
+
             expect(
                     agreement,
                     other.members().equals(history.members())
                             && list(member).appointment().equals(list(first).appointment())
-                            && (hasConflict
-                                    || list(member).number() == list(first).number()),
+                            && list(member).number() == list(first).number(),
                     () -> pair + " follow different member lists");
             expect(
                     agreement,
@@ -210,8 +221,8 @@ final class LedgerVerdict {
             long firm = difference(history.firm(), other.firm());
             expect(agreement, firm == 0, () -> "the firm ledgers of " + pair + " differ by " + credits(firm));
         }
-        excuse(Excuse.CONFLICTING_LISTS, excused);
-        return agreement.violations() == 0 && excused == 0;
+
+        return agreement.violations() == 0;
     }
 
     private long difference(Ledger one, Ledger other) {
@@ -283,56 +294,49 @@ final class LedgerVerdict {
             paidMicros += history.ledger().paidMicros(transfer.origin().id());
             firmMicros += history.firm().paidMicros(transfer.origin().id());
         }
+        Ruling found = club.dossier.judge(history, staying);
+        ruling = found;
         for (Deal deal : rentals) {
-            MoneyLock lock = deal.lock;
-            if (lock != null && deal.firmNanos >= 0 && history.fact(lock.id()) != null) {
-                judgeFirmLock(deal, lock);
+            if (deal.lock != null && deal.firmNanos >= 0 && history.fact(deal.lock.id()) != null) {
+                judgeFirmLock(deal, deal.lock, found);
             }
         }
-        List<PeerId> witnesses = history.members().witnesses();
-        long present = witnesses.stream().filter(this::stays).count();
-        long pending = Math.max(0, paidMicros - firmMicros);
-        if (3 * present <= 2L * witnesses.size()) {
-            excuse(Excuse.NO_QUORUM, pending);
-        } else if (present < witnesses.size() && areOnlySplitSlotsUndecided()) {
-            excuse(Excuse.SPLIT_WITNESSES, pending);
-        } else {
+        Stream.concat(
+                        found.violations().stream(),
+                        Dossier.owed(history, staying.stream().mapToObj(club::peer), peer -> node(club.node(peer)))
+                                .stream())
+                .forEach(violation -> expect(firmness, false, () -> violation));
+        if (found.waits().isEmpty()) {
             long apart = difference(history.ledger(), history.firm());
             expect(firmness, apart == 0, () -> "the firm ledger lags by " + credits(apart));
-        }
-    }
-
-    private void judgeFirmLock(Deal deal, MoneyLock lock) {
-        boolean counts = history.ledger().counts(lock.id());
-        long asLiars = deal.witnesses.stream()
-                .filter(witness -> hasLostDisk(club.node(witness))
-                        || !history.members().witnesses().contains(witness))
-                .count();
-        // The provider held all that funded the lock. Without that the lock waits, but keeps its slot.
-        boolean mayHaveLostFunding = excusedMicros.containsKey(Excuse.LOST_STATEMENT)
-                && history.ledger().isOnChain(lock.id())
-                && (hasLostDisk(deal.provider) || !staying.get(deal.provider));
-        if (!counts && signed.contestedSlots() > 0 && 3 * asLiars > deal.witnesses.size()) {
-            lose(club.peer(deal.provider), Excuse.RESTORED_WITNESSES, lock.amountMicros());
-        } else if (!counts && mayHaveLostFunding) {
-            lose(club.peer(deal.provider), Excuse.LOST_STATEMENT, lock.amountMicros());
         } else {
-            expect(firmness, counts, () -> "the lock of minute " + deal.minute + " was firm, and no longer counts");
+            excuse(
+                    found.waits().stream().anyMatch(this::isSplit) ? Excuse.SPLIT_WITNESSES : Excuse.NO_QUORUM,
+                    paidMicros - firmMicros);
         }
     }
 
-    /** A split slot holds up what follows it and what it funds, but the witnesses must still decide every other slot. */
-    private boolean areOnlySplitSlotsUndecided() {
-        List<Slot> undecided = history.slots().unsealed().stream()
-                .filter(slot -> history.slots().decided(slot) == null)
-                .toList();
-        return !undecided.isEmpty() && undecided.stream().allMatch(this::isSplit);
+    /** Whether only force ends a wait, or only a witness that has left could, although those that stay are a quorum. */
+    private boolean isSplit(Obstacle wait) {
+        return wait.needsForce()
+                || (wait.missing().stream().noneMatch(this::stays)
+                        && history.terms()
+                                .isQuorum(
+                                        history.offices().present(),
+                                        staying.stream().mapToObj(club::peer).toList()));
     }
 
-    private boolean isSplit(Slot slot) {
-        return history.slots().candidates(slot).size() > 1
-                && history.members().witnesses().stream().filter(this::stays).allMatch(witness -> history.slots()
-                        .hasTestified(witness, slot));
+    private void judgeFirmLock(Deal deal, MoneyLock lock, Ruling found) {
+        FirmPayment firm = new FirmPayment(lock.id(), 0);
+        boolean isLost = firm.isLostIn(history.ledger());
+        if (isLost && found.explain(firm).isPresent()) {
+            Excuse excuse = found.causeOf(firm)
+                    .map(cause -> cause == Judge.Cause.FORCED ? Excuse.FORCED_TERM : Excuse.RESTORED_WITNESSES)
+                    .orElse(Excuse.LOST_STATEMENT);
+            lose(club.peer(deal.provider), excuse, lock.amountMicros());
+        } else {
+            expect(firmness, !isLost, () -> "the lock of minute " + deal.minute + " was firm, and no longer counts");
+        }
     }
 
     private List<PeerId> accounts() {

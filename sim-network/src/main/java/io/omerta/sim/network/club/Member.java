@@ -22,7 +22,7 @@ final class Member {
     final NodeIdentity identity;
     final NodeIdentity vm;
 
-    /** Whether its owner gives silent peers two days to answer after a restore, instead of confirming the risk at once. */
+    /** Whether its owner gives silent members 14 days to answer after a restore, instead of two. */
     final boolean isPatient;
 
     final BitSet neighbours = new BitSet();
@@ -32,9 +32,6 @@ final class Member {
 
     /** When it lost a disk. */
     final List<Integer> lossMinutes = new ArrayList<>();
-
-    /** Whose invite it has used last; -1 for none. */
-    int inviter = -1;
 
     /** The chain that the journal continues. */
     Chain chain;
@@ -52,7 +49,9 @@ final class Member {
     /** Why the node does not act; empty if it does. */
     String obstacle = "it has not started";
 
+    /** Whether its owner has ended the wait after a restore by force. */
     boolean hasConfirmedRisk;
+
     int restoredMinute;
 
     /** Whether the steward admits it with a grant. */

@@ -70,7 +70,7 @@ final class MembershipAudit {
     /** To be called at each wake-up, both ways, for running nodes that can reach each other. */
     void met(int node, int other, boolean areNeighbours) {
         Membership list = list(node);
-        if (list.expelled().contains(club.peer(other)) && !steward.isUnwanted(node)) {
+        if (list.expelled().contains(club.peer(other)) && steward.isUnwanted(other) && !steward.isUnwanted(node)) {
             tolerated[node][other] = areNeighbours ? tolerated[node][other] + 1 : 0;
             isolation.expect(
                     tolerated[node][other] < CLOSING_MINUTES,
@@ -101,7 +101,8 @@ final class MembershipAudit {
                 .mapToObj(this::list)
                 .max(Comparator.comparingLong(Membership::number))
                 .orElseThrow();
-        String keyId = newest.keyIds().stream().reduce(keys.appointment().keyId(), (earlier, later) -> later);
+        String keyId =
+                newest.keyIds().stream().reduce((earlier, later) -> later).orElse("");
         // The steward that made the key can always derive it again.
         isKeyLost =
                 newest.stewards().stream().anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
@@ -110,10 +111,9 @@ final class MembershipAudit {
         String commonId = isKeyLost ? keys.of(staying[0]).key().id() : keyId;
         for (int node : staying) {
             connections.expect(
-                    list(node).number() == newest.number() && !list(node).hasConflict(),
+                    list(node).number() == newest.number(),
                     club.nowNanos(),
-                    () -> club.name(node)
-                            + (list(node).hasConflict() ? " knows conflicting lists" : " lacks the newest list"));
+                    () -> club.name(node) + " lacks the newest list");
             connections.expect(
                     keys.of(node).key().id().equals(commonId),
                     club.nowNanos(),
@@ -121,7 +121,9 @@ final class MembershipAudit {
         }
         BitSet expelled = new BitSet();
         newest.expelled().forEach(peer -> expelled.set(club.node(peer)));
+        // A steward that an appointment has replaced is welcome to the next invite.
         expelled.stream()
+                .filter(steward::isUnwanted)
                 .forEach(node -> isolation.expect(
                         !keys.of(node).key().id().equals(keyId),
                         club.nowNanos(),

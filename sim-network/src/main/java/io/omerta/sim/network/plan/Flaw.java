@@ -63,8 +63,16 @@ public enum Flaw {
     PINNED_HEADS(Rule.PINNED_HEADS, "all statements of a former steward count"),
     RESTORED_STEWARD_WAITS(Rule.RESTORED_STEWARD_WAITS, "a restored steward signs before its peers have answered"),
     NETWORK_BINDING(Rule.NETWORK_BINDING, "a lock does not name its network"),
+    SIGN_OFF(Rule.SIGN_OFF, "a term begins without the former witnesses' sign-offs"),
+    SEAL_ONLY_DECIDED(Rule.SEAL_ONLY_DECIDED, "the steward seals a split in which all witnesses have testified"),
+    OLD_QUORUM_RANKS(Rule.OLD_QUORUM_RANKS, "a quorum of a former term does not rank rivals"),
+    VOTE_NAMES_TERM(Rule.VOTE_NAMES_TERM, "a testimony counts in every term"),
+    CARRY_OVER(Rule.CARRY_OVER, "new witnesses ignore the testimony of former ones"),
+    PRESENT_QUORUM(Rule.PRESENT_QUORUM, "former witnesses can still make a payment firm"),
+    WITNESSED_ADMISSIONS(Rule.WITNESSED_ADMISSIONS, "an admission is firm without testimony"),
+    FOLLOW(Rule.FOLLOW, "a member does not keep to a handover that it has accepted"),
     UNLISTED_LIMIT(Rule.UNLISTED_LIMIT, "a node takes every statement from unlisted neighbours"),
-    OWNER_NAMES_WITNESSES("the steward's node drops witnesses that have been silent for 14 days");
+    OWNER_NAMES_WITNESSES("the steward's node forces a term without the witnesses that have been silent for 14 days");
 
     /** A text of a protocol file and what replaces it. */
     public record Patch(ShippedTransactions transaction, String text, String other) {}

@@ -161,8 +161,13 @@ public enum MoveKind {
             Field.of("backup", Field.Type.TIME, "when the backup was made; before this move")
                     .orElse(0L)),
     APPOINT(
-            "Let an honest steward's owner name other witnesses, and hand over to the first. If the steward is the attacker's, the members appoint the first instead.",
-            Field.of("witnesses", Field.Type.LISTED, "the next steward and the other witnesses")),
+            "Let an honest steward's owner propose other witnesses, and hand over to the first. If the steward is the attacker's, the members appoint the first instead.",
+            Field.of("witnesses", Field.Type.LISTED, "the next steward and the other witnesses"),
+            Field.of(
+                            "force",
+                            Field.Type.FLAG,
+                            "whether the owner forces the term if its node offers that. A sole witness is always replaced by force")
+                    .orElse(false)),
     SPEND(
             "Let an honest node make a payment.",
             Field.of("by", Field.Type.HONEST, "the payer"),
@@ -172,7 +177,14 @@ public enum MoveKind {
             "Let an honest node rent the VM of another.",
             Field.of("by", Field.Type.HONEST, "the consumer"),
             Field.of("to", Field.Type.HONEST, "the provider"),
-            Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse(600L));
+            Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse(600L)),
+    PROPOSE(
+            "Sign a term, as the steward, a former one, or neither. It follows the last term in which the signer was the steward.",
+            Field.of("by", Field.Type.OWN, "who signs"),
+            Field.of("witnesses", Field.Type.LISTED, "the next steward and the other witnesses"),
+            Field.of("force", Field.Type.FLAG, "whether it begins without sign-offs")
+                    .orElse(false),
+            told());
 
     /** A field of a claim that plans may state, and that no attacker is offered. */
     public static final String LAST = "last";

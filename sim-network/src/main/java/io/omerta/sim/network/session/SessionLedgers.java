@@ -42,6 +42,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The ledgers of the sessions workload: connects their nodes, backs them up and restores them, and has them audited. */
 final class SessionLedgers {
@@ -63,6 +64,9 @@ final class SessionLedgers {
 
     /** The nodes that have taken a statement in their present input. */
     private final BitSet changed = new BitSet();
+
+    /** The nodes that were restored, and may wait for members that are not their neighbours. */
+    private final BitSet restoring = new BitSet();
 
     /** Of the honest peers that have stopped. */
     private final Map<Refusal, Long> refusals = new EnumMap<>(Refusal.class);
@@ -131,8 +135,11 @@ final class SessionLedgers {
         for (int i = 0; i < ledger.backups().size(); i++) {
             LedgerSpec.Backup backup = ledger.backups().get(i);
             BitSet selected = population.members().selected(backup.nodes(), "backups." + i);
-            kernel.scheduleControl(backup.atNanos(), "backup", () -> selected.stream()
-                    .forEach(node -> nodes.backUp(node, host.get().journal(node))));
+            kernel.scheduleControl(
+                    backup.atNanos(),
+                    "backup",
+                    () -> selected.stream()
+                            .forEach(node -> nodes.backUp(node, host.get().journal(node))));
         }
     }
 
@@ -200,6 +207,16 @@ final class SessionLedgers {
     }
 
     List<Notice> notices() {
+        return Stream.concat(
+                        lossNotices().stream(),
+                        watch
+                                .lastingWaits()
+                                .map(waits -> Notice.warning(WarningId.NOT_GUARANTEED, "books.waiting", waits))
+                                .stream())
+                .toList();
+    }
+
+    private List<Notice> lossNotices() {
         return audit.notGuaranteedMicros() == 0
                 ? List.of()
                 : List.of(Notice.warning(
@@ -229,8 +246,8 @@ final class SessionLedgers {
         @Override
         public void onCrash(int node, boolean durableStateLost) {
             if (durableStateLost) {
-                nodes.restore(node);
-                audit.restored(node, kernel.now());
+                restoring.set(node);
+                audit.restored(node, nodes.restore(node), kernel.now());
             }
         }
     }
@@ -263,7 +280,23 @@ final class SessionLedgers {
             };
         }
 
+        /** A live host keeps links to the members that a restored sole witness waits for. */
+        private void connectNeeded(int node, PeerLedger money) {
+            boolean waits = !money.node().office().unheardPeers().isEmpty();
+            connections.need(
+                    node,
+                    waits
+                            ? money.neededPeers().stream()
+                                    .map(facts::node)
+                                    .filter(other -> other >= 0)
+                                    .toList()
+                            : List.of());
+        }
+
         private void show(int node) {
+            if (restoring.get(node)) {
+                facts.peers().money(node).ifPresent(money -> connectNeeded(node, money));
+            }
             if (changed.get(node)) {
                 changed.clear(node);
                 audit.changed(node, kernel.now());

@@ -70,7 +70,7 @@ final class V3Attacker implements V3Observer {
 
     private void testify(Machine peer, long nowNanos, Effects effects) {
         while (!unanswered.isEmpty()) {
-            Statement testimony = author.testimony(List.of(unanswered.remove(0)));
+            Statement testimony = author.testimony(null, List.of(unanswered.remove(0)));
             peer.on(nowNanos, LedgerCommand.Publish.of(testimony).toInput(), effects);
         }
     }

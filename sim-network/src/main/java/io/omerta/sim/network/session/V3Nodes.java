@@ -7,6 +7,7 @@ import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.v3.Founding;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
@@ -140,14 +141,15 @@ final class V3Nodes {
         backups.put(node, disk(node).copy(journal));
     }
 
-    /** Replaces a lost disk by the latest backup, or by an empty one. */
-    void restore(int node) {
+    /** Replaces a lost disk by the latest backup, or by an empty one. Returns the statements on it. */
+    Archive restore(int node) {
         Disk backup = backups.getOrDefault(node, new Disk(List.of(), List.of()));
         Disk disk = backup.copy(List.of());
         if (disk.stores.isEmpty()) {
             disk.stores.add(founding.newStore());
         }
-        disk.stores.forEach(store -> LedgerSetup.markRestored(store, List.of()));
+        disk.stores.forEach(store -> LedgerSetup.markRestored(store));
         disks.put(node, disk);
+        return new Archive(disk.stores.getFirst().copy(), reader());
     }
 }

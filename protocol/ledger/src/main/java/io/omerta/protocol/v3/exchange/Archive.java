@@ -124,8 +124,10 @@ public final class Archive {
         }
     }
 
+    /** Anything but testimony always is. */
     public void setReconciled(Hash id, boolean isReconciled) {
-        index.set(new Key(rank(id), id), isReconciled);
+        int rank = rank(id);
+        index.set(new Key(rank, id), isReconciled || rank > 0);
     }
 
     Index index() {

@@ -61,7 +61,6 @@ public final class Exchange {
     private final Set<PeerId> reconciling = new LinkedHashSet<>();
 
     private Download download = Download.NONE;
-    private long listNumber;
     private long questions;
     private boolean hasNews;
     private boolean isLacking;
@@ -79,11 +78,6 @@ public final class Exchange {
 
     public boolean isLinked(PeerId peer) {
         return links.containsKey(peer);
-    }
-
-    /** The number of the member list that a neighbour has last answered with. */
-    public long listNumberOf(PeerId peer) {
-        return requireNonNull(links.get(peer)).listNumber;
     }
 
     public void linkUp(PeerId peer, long nowMillis) {
@@ -138,8 +132,7 @@ public final class Exchange {
     }
 
     /** A neighbour that has become listed may hold what the node has refused from it. Other witnesses change what is reconciled. */
-    public void listChanged(long number, long nowMillis) {
-        listNumber = number;
+    public void listChanged(long nowMillis) {
         safetyNetMillis = Math.min(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
         reviewTree();
         for (Link link : links.values()) {
@@ -214,8 +207,7 @@ public final class Exchange {
     }
 
     /**
-     * Says whether the member list names statements that the node lacks. It then keeps asking, or its owner could take a link that was
-     * slow for a while as proof that they are lost.
+     * Says whether the node waits for statements, or for an answer after a restore. It then keeps asking.
      */
     public void setLacking(boolean lacks, long nowMillis) {
         if (lacks && !isLacking) {
@@ -226,10 +218,6 @@ public final class Exchange {
             }
         }
         isLacking = lacks;
-    }
-
-    public void reconcileWithListed(long nowMillis) {
-        links.keySet().stream().filter(isListed).toList().forEach(peer -> reconcile(peer, nowMillis));
     }
 
     /** Acts on a message whose statements have been offered to the node. */
@@ -453,7 +441,7 @@ public final class Exchange {
         int served = lookUp(ask.wanted(), statements);
         List<Message.Description> descriptions =
                 ask.ranges().stream().map(archive.index()::describe).toList();
-        Message.Answer answer = new Message.Answer(ask.number(), served, statements, descriptions, listNumber);
+        Message.Answer answer = new Message.Answer(ask.number(), served, statements, descriptions);
         send(link, answer);
         if (ask.digest() != null && link.reconciliation == null && !ask.digest().equals(archive.digest())) {
             ask(link, new Reconciliation(archive), null, nowMillis);
@@ -466,12 +454,15 @@ public final class Exchange {
         if (reconciliation == null || link.ask == null || answer.number() != link.ask.number()) {
             return;
         }
-        link.listNumber = answer.listNumber();
+
         if (!reconciliation.advance(link.ask, answer)
                 || (!link.isListed && reconciliation.idleRounds() > UNLISTED_IDLE_ROUNDS_MAX)) {
             fail(link);
         } else if (reconciliation.isDone()) {
             endReconciliation(link);
+            if (isLacking && link.isListed && !reconciliation.isComplete()) {
+                link.askAgainMillis = nowMillis + LACKING_MILLIS;
+            }
             transport.reconciled(link.peer, reconciliation.isComplete());
         } else {
             ask(link, reconciliation, null, nowMillis);

@@ -59,9 +59,6 @@ final class Link {
 
     Message.@Nullable Ask ask;
 
-    /** Of the member list that its last answer has named. */
-    long listNumber;
-
     int attempts;
     long askAgainMillis = Long.MAX_VALUE;
 

@@ -74,10 +74,8 @@ public record Message(Place place, boolean isToParent, Body body) {
     /**
      * @param served how many of the wanted ids were looked up before the message was full
      * @param descriptions one for each range that was asked for
-     * @param listNumber of the sender's newest member list
      */
-    public record Answer(
-            long number, long served, List<Statement> statements, List<Description> descriptions, long listNumber)
+    public record Answer(long number, long served, List<Statement> statements, List<Description> descriptions)
             implements Body {
         public Answer {
             statements = List.copyOf(statements);

@@ -33,10 +33,10 @@ import java.util.function.Consumer;
 
 /** The bytes of messages. A simulation can do without them, and hand a {@link Message} over as it is. */
 public final class MessageCodec {
-    public static final int MESSAGE_BYTES_MAX = 640 << 10;
+    public static final int MESSAGE_BYTES_MAX = 704 << 10;
 
     /** The first byte of a message, so that any release can tell it whatever follows. */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     private static final ListOf HASHES = new ListOf(HASH);
     private static final ListOf STATEMENTS = new ListOf(BYTES);
@@ -54,12 +54,11 @@ public final class MessageCodec {
             form("Description", List.of("range", "leaf", "hashes"), RANGE, BOOL, HASHES);
     private static final StructOf ANSWER = form(
             "Answer",
-            List.of("number", "served", "statements", "descriptions", "list_number"),
+            List.of("number", "served", "statements", "descriptions"),
             UINT,
             UINT,
             STATEMENTS,
-            new ListOf(DESCRIPTION),
-            UINT);
+            new ListOf(DESCRIPTION));
     private static final List<StructOf> BODIES = List.of(NEWS, WANT, ASK, ANSWER);
 
     /** One form for each kind of body. */
@@ -175,8 +174,7 @@ public final class MessageCodec {
                                 DESCRIPTION.shape(),
                                 writeRange(part.range()),
                                 new Value.Bool(part.isLeaf()),
-                                ValueList.of(part.hashes()))),
-                new Value.Int(answer.listNumber()));
+                                ValueList.of(part.hashes()))));
     }
 
     private Message.Body read(Struct body, Consumer<Refusal> refused) {
@@ -202,8 +200,7 @@ public final class MessageCodec {
                 list(body, 3, Struct.class).stream()
                         .map(part -> new Message.Description(
                                 readRange((Struct) part.get(0)), flag(part, 1), list(part, 2, Hash.class)))
-                        .toList(),
-                number(body, 4));
+                        .toList());
     }
 
     private static Struct writeRange(Range range) {

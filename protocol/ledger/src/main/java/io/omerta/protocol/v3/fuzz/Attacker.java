@@ -1,13 +1,10 @@
 package io.omerta.protocol.v3.fuzz;
 
-import static java.util.Objects.requireNonNull;
-
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Members;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -15,14 +12,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A former steward, a listed cheat, free identities and lying witnesses, which know all statements and decide who hears what first. */
 final class Attacker {
@@ -33,49 +27,56 @@ final class Attacker {
     /** All that can sign entries. */
     final List<Identity> accounts = new ArrayList<>();
 
-    /** The ledgers over all that it knows. */
+    /** The members of its first list. */
+    final List<PeerId> listed;
+
+    /** The ledgers over all statements. */
     final History view;
 
     private final Club club;
     private final Draws draws;
+    private final Transcript transcript;
+    private final List<Statement> founding = new ArrayList<>();
+    private Hash founderHead;
 
-    /** All that it knows, each statement after those that it names. */
-    private final Map<Hash, Statement> pool = new LinkedHashMap<>();
-
-    private @Nullable Hash founderHead;
-
-    /** As the founder, it admits the members and its listed accounts, and hands over to the first witness. */
-    Attacker(Club club, Identity founder, List<Member> members, List<Member> honestWitnesses, int lying) {
+    /** As the founder and only witness, it lists the members and its own accounts. */
+    Attacker(Club club, Transcript transcript, Identity founder, int lying) {
         this.club = club;
         this.draws = club.draws;
+        this.transcript = transcript;
+        this.view = transcript.history;
         this.founder = founder;
         this.cheat = club.identity();
         this.liars = Stream.generate(club::identity).limit(lying).toList();
         accounts.addAll(liars);
         accounts.add(cheat);
-        List<PeerId> listed = Stream.concat(
-                        Club.ids(members).stream(), accounts.stream().map(account -> account.id))
+        this.listed = Stream.of(
+                        Club.ids(club.members),
+                        accounts.stream().map(account -> account.id).toList(),
+                        List.of(founder.id))
+                .flatMap(List::stream)
                 .toList();
         accounts.addAll(List.of(club.identity(), club.identity()));
-        List<Statement> admissions = listed.stream().map(this::admission).toList();
-        List<PeerId> witnesses = Stream.concat(
-                        Club.ids(honestWitnesses).stream(), liars.stream().map(liar -> liar.id))
-                .toList();
-        Members list = new Members(witnesses.get(0), witnesses, Club.GRANT, List.of(founderHead()));
-        this.view = new History(club.stores.sibling(), club.reader.network().ledger(), list, History.Observer.NONE);
-        admissions.forEach(this::learn);
-        for (Member member : members) {
-            member.hear(new Club.Roll(1, new LedgerList(list, List.of(), 1), new LinkedHashSet<>(listed)));
-            show(member, admissions);
-        }
+        founding.add(founder.firstList(listed, List.of(founder.id)));
+        founding.addAll(founder.firstAdmissions(listed));
+        this.founderHead = founding.getLast().id();
     }
 
-    Hash founderHead() {
-        return requireNonNull(founderHead);
+    List<PeerId> liarIds() {
+        return liars.stream().map(liar -> liar.id).toList();
+    }
+
+    /** Hands over to the first member, and lets all members learn of its opening. */
+    void handOver(List<PeerId> witnesses) {
+        Fact.Needs grants = new Fact.Needs(List.of(), List.of(founderHead));
+        Statement term = founder.author.term(founding.getFirst().id(), witnesses, false, null, List.of(), grants);
+        founding.addAll(List.of(term, founder.author.signOff(term.id(), List.of(), true, grants)));
+        show(club.get(0), founding);
+        club.members.forEach(member -> show(member, known()));
     }
 
     List<Statement> known() {
-        return List.copyOf(pool.values());
+        return transcript.all();
     }
 
     /** The account that can spend most. */
@@ -94,35 +95,9 @@ final class Attacker {
         return account;
     }
 
-    void learnFrom(Member member) {
-        member.node().archive().forEach(this::learn);
-    }
-
-    private Statement admission(PeerId member) {
-        Statement admission = founder.author.admission(founderHead, member, Club.GRANT);
-        founderHead = admission.id();
-        return admission;
-    }
-
-    private void learn(Statement statement) {
-        if (!pool.containsKey(statement.id())) {
-            statement.names().stream().filter(name -> !pool.containsKey(name)).forEach(name -> learn(find(name)));
-            Fact fact = statement.fact(view::fact);
-            if (fact != null) {
-                pool.put(statement.id(), statement);
-                view.add(fact);
-            }
-        }
-    }
-
-    private Statement find(Hash id) {
-        return club.members.stream()
-                .filter(member -> member.holds(id))
-                .findFirst()
-                .orElseThrow()
-                .node()
-                .archive()
-                .statement(id);
+    /** Passes on some of what one member holds to another. */
+    void relay(Member from, Member to, Predicate<Statement> passes) {
+        show(to, PlainSums.statements(from).stream().filter(passes).toList());
     }
 
     void show(Member member, Collection<Statement> statements) {
@@ -133,22 +108,42 @@ final class Attacker {
                         .toList());
     }
 
-    /** These statements, after all that they name and with the testimony of every liar. */
+    /** These statements, after all that they name and with the testimony of every liar in each of its terms. */
     List<Statement> backed(List<Statement> made) {
         List<Hash> ids = made.stream().map(Statement::id).distinct().toList();
         List<Statement> batch = new ArrayList<>(made);
-        liars.forEach(liar -> batch.add(liar.author.testimony(ids)));
-        batch.forEach(this::learn);
-        Map<Hash, Statement> whole = new LinkedHashMap<>();
-        batch.forEach(statement -> addWithNames(statement, whole));
-        return List.copyOf(whole.values());
+        for (Term term : transcript.terms()) {
+            liars.stream()
+                    .filter(liar -> term.witnesses().contains(liar.id))
+                    .forEach(liar -> batch.add(liar.author.testimony(term.id(), ids)));
+        }
+        return signed(batch);
     }
 
-    private void addWithNames(Statement statement, Map<Hash, Statement> into) {
-        if (!into.containsKey(statement.id())) {
-            statement.names().forEach(name -> addWithNames(requireNonNull(pool.get(name)), into));
-            into.put(statement.id(), statement);
-        }
+    /** These statements, after all that they name. Those that it shows to nobody appear in the end. */
+    List<Statement> signed(List<Statement> made) {
+        made.forEach(transcript::add);
+        return transcript.withNames(made);
+    }
+
+    /** Liars sign off for any term, and leave out all that they have testified for. */
+    List<Statement> signOffs(Hash term) {
+        return signed(liars.stream()
+                .filter(liar -> !draws.oneIn(5))
+                .map(liar -> liar.author.signOff(term, List.of(), true, Fact.Needs.NONE))
+                .toList());
+    }
+
+    /** The founder admits an accomplice, and hands its old term over again, this time to the cheat. */
+    List<Statement> rebellion() {
+        Statement admission = founder.author.admission(null, accounts.getLast().id, 100 * Club.GRANT, List.of());
+        Statement term = founder.author.term(
+                founding.getFirst().id(), List.of(cheat.id), draws.oneIn(2), null, List.of(), Fact.Needs.NONE);
+        return signed(List.of(
+                admission,
+                term,
+                founder.author.signOff(term.id(), List.of(), true, Fact.Needs.NONE),
+                cheat.author.opening(term.id(), List.of(founderHead, admission.id()), Fact.Needs.NONE)));
     }
 
     /** An attacker can search for an id that wins ties. */
@@ -191,14 +186,12 @@ final class Attacker {
                     other.author.payment(view.ledger().head(other.id), account.id, Long.MAX_VALUE, club.now()));
         }
         List<Statement> batch = new ArrayList<>(backed(made));
-        if (draws.below(3) == 0 && pool.containsKey(made.get(0).id())) {
+        if (draws.below(3) == 0 && transcript.has(made.get(0).id())) {
             Statement seal =
                     founder.author.seal(founderHead, List.of(made.get(0).id()));
-            founderHead = seal.id();
-            for (Statement statement : List.of(seal, admission(accounts.get(accounts.size() - 1).id))) {
-                learn(statement);
-                batch.add(statement);
-            }
+            Statement admission = founder.author.firstAdmission(seal.id(), accounts.getLast().id, Club.GRANT);
+            founderHead = admission.id();
+            batch.addAll(signed(List.of(seal, admission)));
         }
         present.stream().filter(member -> draws.oneIn(2)).forEach(member -> show(member, batch));
     }

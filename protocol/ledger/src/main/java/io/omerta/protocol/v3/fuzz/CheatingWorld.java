@@ -2,34 +2,26 @@ package io.omerta.protocol.v3.fuzz;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
-import io.omerta.protocol.v3.ledger.Fact.Seal;
-import io.omerta.protocol.v3.ledger.Fact.Testimony;
-import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.Item;
-import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Kind;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
-import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Up to a third of the witnesses work for an {@link Attacker}. Honest witnesses may be restored, or leave for good. */
 final class CheatingWorld extends World {
-    private static final long WITNESS_PAUSE_MILLIS = 10 * Club.MINUTE;
 
-    private final List<Control> without;
     private final Attacker attacker;
     private final Member steward;
     private final List<Member> honestWitnesses;
@@ -40,35 +32,40 @@ final class CheatingWorld extends World {
     private boolean isWitnessRestored;
     private final Map<Hash, Long> closedInTime = new LinkedHashMap<>();
 
-    /** The liars' testimonies for what the victims saw. */
-    private final Set<Hash> assurances = new LinkedHashSet<>();
-
-    CheatingWorld(Club club, Log log, List<Control> without) {
+    CheatingWorld(Club club, Log log) {
         super(club, log);
-        this.without = without;
-        log.count(Count.CHEATING_HISTORIES, 1);
         int size = draws.any(List.of(2, 3, 4, 4, 4, 5, 6, 7, 7));
         int lying = draws.any(List.of(size / 3, size / 3, draws.below(size / 3 + 1)));
-        Identity founder = club.identity();
-        for (int i = size - lying + draws.below(2); i > 0; i--) {
-            present.add(club.join(club.identity(), founder.id));
-        }
-        steward = present.get(0);
+        attacker = foundedByAttacker(size - lying + draws.below(2), lying);
+        steward = present.getFirst();
         honestWitnesses = List.copyOf(present.subList(0, size - lying));
-        attacker = new Attacker(club, founder, present, honestWitnesses, lying);
-        attacker.liars.forEach(liar -> firmness.lies(liar.id));
-        conservation.granted(Club.GRANT * (present.size() + lying + 1));
+        attacker.handOver(Stream.concat(Club.ids(honestWitnesses).stream(), attacker.liarIds().stream())
+                .toList());
         log.note("the members are " + present + ", and the witnesses " + honestWitnesses + " and " + lying + " liars");
-        for (int index = 1; index < present.size(); index++) {
-            if (index <= size / 3 - lying || index >= size - lying) {
-                forgetful.put(present.get(index), present.get(index).backup());
-            }
-        }
+        int firstForgetful = draws.below(2);
+        Stream.concat(
+                        honestWitnesses.stream().skip(firstForgetful).limit(size / 3 - lying),
+                        present.stream().skip(size - lying))
+                .forEach(member -> forgetful.put(member, member.backup()));
     }
 
     @Override
-    void mishap(int day) {
-        present.forEach(attacker::learnFrom);
+    void run() {
+        month(this::mishap);
+        club.run(Club.GRACE + Club.DAY);
+        judge(true);
+        log.count(Count.TIMELY_CLOSINGS, closedInTime.size());
+        Claim.TIMELY_CLOSINGS_PAY.require(pays(closedInTime), "a firm lock pays less than it was closed for in time");
+        endWaits();
+        takeOver();
+    }
+
+    private boolean pays(Map<Hash, Long> owedMicros) {
+        return owedMicros.entrySet().stream()
+                .allMatch(owed -> steward.ledger().paidMicros(owed.getKey()) >= owed.getValue());
+    }
+
+    private void mishap(int day) {
         int move = draws.below(20);
         if (move < 7) {
             doubleSpend();
@@ -93,8 +90,7 @@ final class CheatingWorld extends World {
     }
 
     private void restoreForgetful(Member member) {
-        attacker.learnFrom(member);
-        restoreAsUnreliable(member, requireNonNull(forgetful.get(member)));
+        restore(member, requireNonNull(forgetful.get(member)));
         isWitnessRestored |= honestWitnesses.contains(member);
     }
 
@@ -105,7 +101,6 @@ final class CheatingWorld extends World {
             if (club.now() + Club.HOUR < lock.dueSeconds() * Club.SECOND
                     && requireNonNull(club.byId.get(lock.payee())).firm().counts(lock.id())
                     && !isWitnessRestored
-                    && steward.node().office().unheardPeers().isEmpty()
                     && honestWitnesses.stream().allMatch(witness -> witness.holds(closing.id()))
                     && trade.closings().stream()
                             .noneMatch(other -> other.slot().equals(closing.slot())
@@ -122,7 +117,7 @@ final class CheatingWorld extends World {
         exhaustTrust(victim, payer);
         if (forgetful.containsKey(victim) && draws.oneIn(2)) {
             trade.closeSome(present);
-            present.forEach(attacker::learnFrom);
+
             restoreForgetful(victim);
             exhaustTrust(victim, payer);
         }
@@ -186,9 +181,7 @@ final class CheatingWorld extends World {
         }
         List<Statement> first = attacker.backed(shown);
         List<Statement> second = attacker.backed(List.of(rival));
-        first.stream()
-                .filter(statement -> statement.kind() == Kind.TESTIMONY)
-                .forEach(statement -> assurances.add(statement.id()));
+
         Slot slot = ((Candidate) requireNonNull(attacker.view.fact(shown.get(0).id()))).slot();
 
         present.forEach(club::isolate);
@@ -211,11 +204,10 @@ final class CheatingWorld extends World {
             log.note("the attacker has been served, and shows everybody a release for nothing");
             present.forEach(member -> attacker.show(member, second));
         }
-        if (!victim.equals(steward) && !rest.contains(steward) && draws.below(4) == 0) {
-            // It does not count as lying: the victim has a copy of all that it forgets, and it must wait for that.
+        if (forgetful.containsKey(steward) && !victim.equals(steward) && !rest.contains(steward) && draws.oneIn(2)) {
             restore(steward, stewardBefore);
+            isWitnessRestored = true;
             rest.add(steward);
-            log.count(Count.RESTORED_STEWARDS, 1);
         }
         // Otherwise the rival stays hidden until later.
         if (draws.below(5) > 0) {
@@ -227,51 +219,23 @@ final class CheatingWorld extends World {
         }
     }
 
-    @Override
-    void judge() {
-        // Whatever was withheld appears in the end, and a copy of everything survives.
-        club.members.forEach(attacker::learnFrom);
-        club.run(Club.GRACE + Club.DAY);
-        log.note("the attacker shows the steward all that it has withheld");
-        attacker.show(steward, attacker.known());
-        if (without.contains(Control.PINNED_HEADS)) {
-            Members members = new Members(
-                    steward.id, attacker.view.members().witnesses(), Club.GRANT, List.of(attacker.founderHead()));
-            steward.hear(new Club.Roll(
-                    2, new LedgerList(members, List.of(), 2), steward.roll().listed()));
-        }
-        heal();
-        History end = without.contains(Control.LASTING_TESTIMONY)
-                ? withoutUnsignedWords()
-                : steward.node().history();
-        // This claim needs its locks to stay firm.
-        closedInTime.keySet().removeAll(firmness.end(end));
-        log.count(Count.TIMELY_CLOSINGS, closedInTime.size());
-        Claim.TIMELY_CLOSINGS_PAY.require(
-                Firmness.lost(end.ledger(), closedInTime) == 0, "a firm lock pays less than it was closed for in time");
-        takeOver();
-    }
-
-    private History withoutUnsignedWords() {
-        History history = new History(
-                new HeapStore(), club.reader.network().ledger(), attacker.view.members(), History.Observer.NONE);
-        List<PeerId> stayed = Stream.concat(
-                        Club.ids(present).stream(), attacker.liars.stream().map(liar -> liar.id))
-                .toList();
-        PlainSums.facts(steward.node().history()).stream()
-                .filter(fact -> !(fact instanceof Seal) && !assurances.contains(fact.id()))
-                .filter(fact -> !(fact instanceof Testimony testimony) || stayed.contains(testimony.witness()))
-                .forEach(history::add);
-        return history;
-    }
-
     /** The attacker becomes steward and the only witness, and contests every slot that it can. */
     private void takeOver() {
         log.note("the attacker becomes the steward");
-        Map<Hash, Long> firm = Firmness.firmAt(steward);
+        Map<Hash, Long> firm = new LinkedHashMap<>();
+        for (PeerId account : steward.firm().accounts().keySet()) {
+            steward.firm().chain(account, Long.MAX_VALUE).stream()
+                    .map(item -> item.entry().origin())
+                    .filter(origin -> !(origin instanceof TopUp))
+                    .forEach(origin -> firm.put(origin.id(), steward.firm().paidMicros(origin.id())));
+        }
         // The conditions of the other claims end here.
         club.afterEachInput(conservation::step);
-        steward.signList(List.of(attacker.cheat.id), steward.roll().listed());
+        Hash term = steward.propose(List.of(attacker.cheat.id), true);
+        // An opening that pins less would be a proof against its signer.
+        attacker.show(
+                steward,
+                List.of(attacker.cheat.author.opening(term, steward.history().countedHeads(), Fact.Needs.NONE)));
         List<Statement> rivals = new ArrayList<>();
         for (Identity account : attacker.accounts) {
             for (Item item : steward.ledger().chain(account.id, Long.MAX_VALUE)) {
@@ -284,11 +248,13 @@ final class CheatingWorld extends World {
         List<Hash> ids = rivals.stream().map(Statement::id).toList();
         if (!ids.isEmpty()) {
             Statement seal = attacker.cheat.author.seal(null, ids);
-            rivals.addAll(List.of(attacker.cheat.author.testimony(ids), seal));
+            rivals.addAll(List.of(attacker.cheat.author.testimony(term, ids), seal));
             attacker.show(steward, rivals);
-            Claim.EQUAL_LEDGERS.require(steward.holds(seal.id()), "the attack has not reached the ledger");
+            Claim.EQUAL_LEDGERS.require(
+                    steward.history().heads(attacker.cheat.id).equals(List.of(seal.id()))
+                            && steward.history().members().steward().equals(attacker.cheat.id),
+                    "the attack has not reached the ledger");
         }
-        Claim.SEALED_PAYMENTS_STAY.require(
-                Firmness.lost(steward.ledger(), firm) == 0, "a payment that was firm at the handover is lost");
+        Claim.SEALED_PAYMENTS_STAY.require(pays(firm), "a payment that was firm at the handover is lost");
     }
 }

@@ -8,8 +8,12 @@ public enum Claim {
     EQUAL_LEDGERS,
     /** Among honest members, each balance ends as the plain sum of what was signed, is firm, and can be spent. */
     PLAIN_SUMS,
-    /** What was ever firm at an honest node is paid in the end. */
+    /** What was ever firm at an honest node is paid in the end, unless the statements prove a cause. Within the assumptions there is none. */
     FIRM_PAYMENTS_STAY,
+    /** Once everything has spread, no honest witness owes a testimony or sign-off, and one forced term ends every wait. */
+    WAITS_END,
+    /** Late sign-offs undo no forced term, and a forgotten admission undoes no removal. */
+    ORDERS_HOLD,
     /** A firm lock pays a closing that has reached all honest witnesses before the lock was due. */
     TIMELY_CLOSINGS_PAY,
     /** A sealed payment survives an attacker that becomes the steward and the only witness. */

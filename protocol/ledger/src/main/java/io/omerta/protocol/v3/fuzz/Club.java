@@ -3,12 +3,14 @@ package io.omerta.protocol.v3.fuzz;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -17,10 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Real nodes on a simulated network, with a clock, links that delay and lose messages, and the gossip of member lists. */
+/** Real nodes on a simulated network, with a clock, and links that delay and lose messages. */
 public final class Club {
     static final long SECOND = 1_000;
     public static final long MINUTE = 60 * SECOND;
@@ -30,8 +32,8 @@ public final class Club {
     public static final long FEE = LedgerTerms.STANDARD.feeMicros();
     public static final long GRACE = 7 * DAY;
 
-    /** A signed member list, as a host would have verified it. */
-    public record Roll(int number, LedgerList list, Set<PeerId> listed) {}
+    /** The network key with which every club begins. */
+    public static final SharedKey KEY = new SharedKey(ByteString.of(new byte[SharedKey.BYTES]));
 
     private record Event(long millis, long order, Runnable action) {}
 
@@ -48,6 +50,7 @@ public final class Club {
     private double lossRate;
     private boolean encodes;
     private Consumer<Member> afterInput = member -> {};
+    private BiConsumer<Member, Statement> afterStatement = (member, statement) -> {};
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::order));
@@ -68,14 +71,16 @@ public final class Club {
         return new Network(Hash.ofWords(number, 0, 0, 0), MoneyTerms.ofGrace(GRACE / 1000), terms);
     }
 
-    /** Starts so many members, and lets the first admit them all. It has signed no list yet. */
-    public Member found(int size) {
+    /** Starts so many members, and returns their steward. All have its member list, and it alone has their grants so far. */
+    public Member found(int size, int witnesses) {
         Identity founder = identity();
         Member steward = join(founder, founder.id);
         while (members.size() < size) {
             join(identity(), founder.id);
         }
-        members.forEach(member -> steward.call(node -> node.office().admit(member.id, GRANT, steward.now())));
+        Statement list = founder.firstList(ids(members), ids(members.subList(0, witnesses)));
+        members.forEach(member -> member.submit(list));
+        founder.firstAdmissions(ids(members)).forEach(steward::submit);
         return steward;
     }
 
@@ -114,6 +119,14 @@ public final class Club {
         afterInput = check;
     }
 
+    void afterEachStatement(BiConsumer<Member, Statement> note) {
+        afterStatement = note;
+    }
+
+    void took(Member member, Statement statement) {
+        afterStatement.accept(member, statement);
+    }
+
     void tookInput(Member member) {
         afterInput.accept(member);
     }
@@ -135,6 +148,7 @@ public final class Club {
         Member member = new Member(this, identity, founder);
         members.add(member);
         byId.put(member.id, member);
+        member.follow(null, 0);
         return member;
     }
 

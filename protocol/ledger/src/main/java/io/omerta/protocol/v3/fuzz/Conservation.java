@@ -1,13 +1,22 @@
 package io.omerta.protocol.v3.fuzz;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact.Admission;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.PeerId;
 import java.math.BigInteger;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks {@link Claim#MONEY_CONSERVED} after every input that has changed a node's accounts. */
 final class Conservation {
@@ -15,15 +24,15 @@ final class Conservation {
 
     private final Log log;
     private final Map<Member, Audited> last = new LinkedHashMap<>();
-    private long grantedMicros;
+    private final Set<PeerId> granted = new LinkedHashSet<>();
 
     Conservation(Log log) {
         this.log = log;
     }
 
-    /** What the steward in office has granted. No ledger may ever hold more. */
-    void granted(long micros) {
-        grantedMicros += micros;
+    /** Those whom a steward in office has admitted. No ledger may ever hold more than their grants. */
+    void granted(Collection<PeerId> members) {
+        granted.addAll(members);
     }
 
     /** Returns whether the member's accounts have changed. */
@@ -49,9 +58,21 @@ final class Conservation {
         return true;
     }
 
-    /** Once all statements have spread, nothing may be missing either. */
+    /** Once all statements have spread, nothing may be missing either: each member and each admission that counts has its grant. */
     void end(Member member) {
-        Claim.MONEY_CONSERVED.require(audit(member, member.ledger()) == grantedMicros, member + " lacks a grant");
+        History history = member.history();
+        long owed = Stream.concat(
+                        requireNonNull(history.offices().roster()).listed().stream(),
+                        PlainSums.facts(history).stream()
+                                .flatMap(fact -> fact instanceof Admission admission && history.counts(admission)
+                                        ? Stream.of(admission.member())
+                                        : Stream.empty()))
+                .distinct()
+                .filter(granted::contains)
+                .count();
+        Claim.MONEY_CONSERVED.require(
+                audit(member, member.ledger()) == owed * Club.GRANT,
+                member + " has other grants than its stewards have signed");
         try {
             Audit.recompute(member.node().history(), new HeapStore());
         } catch (IllegalStateException broken) {
@@ -76,7 +97,7 @@ final class Conservation {
         } catch (IllegalStateException broken) {
             throw new Violation(Claim.MONEY_CONSERVED, "at " + member + ", " + broken.getMessage());
         }
-        if (grants.compareTo(BigInteger.valueOf(grantedMicros)) > 0) {
+        if (grants.compareTo(BigInteger.valueOf(granted.size() * Club.GRANT)) > 0) {
             throw new Violation(
                     Claim.MONEY_CONSERVED, member + " counts more money than a steward in office has granted");
         }

@@ -19,10 +19,20 @@ public enum Control {
     RELEASE_WHEN_DUE(Rule.RELEASE_WHEN_DUE),
     SEAL(Rule.SEAL),
     RESTORED_STEWARD_WAITS(Rule.RESTORED_STEWARD_WAITS),
-    /** Without it, the last ledger is computed as if a witness's word lasted only while it stays and is honest. */
-    LASTING_TESTIMONY(null),
-    /** Without it, the last member list pins all that a former steward has signed since. */
-    PINNED_HEADS(null),
+    LASTING_TESTIMONY(Rule.LASTING_TESTIMONY),
+    PINNED_HEADS(Rule.PINNED_HEADS),
+    SIGN_OFF(Rule.SIGN_OFF),
+    SEAL_ONLY_DECIDED(Rule.SEAL_ONLY_DECIDED),
+    OLD_QUORUM_RANKS(Rule.OLD_QUORUM_RANKS),
+    WITNESSED_ADMISSIONS(Rule.WITNESSED_ADMISSIONS),
+    VOTE_NAMES_TERM(Rule.VOTE_NAMES_TERM),
+    CARRY_OVER(Rule.CARRY_OVER),
+    PRESENT_QUORUM(Rule.PRESENT_QUORUM),
+    FOLLOW(Rule.FOLLOW),
+    SIGN_OFF_WAITS(Rule.SIGN_OFF_WAITS),
+    FORCED_FIRST(Rule.FORCED_FIRST),
+    REMOVAL_WINS(Rule.REMOVAL_WINS),
+    PAY_ONCE(Rule.PAY_ONCE),
     /** Without it, a provider risks any amount beyond its trust. */
     ALLOWANCE(null);
 

@@ -4,6 +4,8 @@ package io.omerta.protocol.v3.fuzz;
 public enum Count {
     HONEST_HISTORIES,
     CHEATING_HISTORIES,
+    /** Those in which at most a third of any term's witnesses lie or are restored, and nobody forces a term. */
+    HISTORIES_WITHIN_THE_ASSUMPTIONS,
     /** Inputs after which a ledger had changed, and was added up. */
     AUDITED_STEPS,
     TRADES,
@@ -13,7 +15,21 @@ public enum Count {
     WITNESSES_CAUGHT,
     RESTORES,
     RESTORED_STEWARDS,
-    MEMBER_LISTS,
+    REPEATED_PAYMENT_IDS,
+    ADMISSIONS_AND_REMOVALS,
+    /** On the path at the end, after the first. */
+    TERMS,
+    CHANGES_OF_STEWARD,
+    /** Those that owners have forced on a whim. */
+    FORCED_TERMS,
+    /** Histories that end with members that follow different stewards, until their owners choose one. */
+    OWNERS_HAD_TO_AGREE,
+    /** The next five count histories in which something still waits at the end, by the worst obstacle. A forced term then ends it. */
+    WAITS_FOR_ABSENT_WITNESSES,
+    WAITS_FOR_SIGN_OFFS,
+    WAITS_IN_A_SPLIT,
+    WAITS_WITH_DIVIDED_SIGN_OFFS,
+    WAITS_AFTER_A_RESTORE,
     TIMELY_CLOSINGS,
     RENTALS_ON_TRUST,
     LIMITS_REACHED,
@@ -21,17 +37,14 @@ public enum Count {
     RISKS_OPEN_AT_A_RESTORE,
     /** A condition of plain sums: payments and closings of which no copy has survived a restore. They are left out of the sums. */
     STATEMENTS_WITHOUT_A_COPY(true),
-    /** A condition of equal ledgers: lists that were signed again, because restores had taken every copy of a head. */
-    LISTS_WITH_A_LOST_HEAD(true),
-    /** A condition of equal ledgers: appointments of a steward, because a backup had brought back a list whose number was used again. */
-    CONFLICTING_LISTS(true),
+
     /** A condition of plain sums: histories in which an honest member has overspent. */
     NEGATIVE_PLAIN_SUMS(true),
-    /** A condition of firmness: decided slots that were overturned while over a third of the witnesses lied, or were restored or replaced. */
-    OVERTURNED_BY_OVER_A_THIRD(true),
-    /** A condition of firmness: those that the steward sealed after three days of a split, in which at least a sixth lied. */
-    OVERTURNED_AFTER_A_SPLIT(true),
-    /** The payments that were lost with such slots. */
+    /** A cause: decisions that were overturned because over a third of a term's witnesses have contradicted themselves. */
+    OVERTURNED_BY_WITNESSES(true),
+    /** A cause: those that a forced term has overturned. */
+    OVERTURNED_BY_FORCE(true),
+    /** The payments that were lost with such decisions. */
     FIRM_PAYMENTS_LOST_WITH_THEM(true),
     /** A condition of bounded losses: open risks of which a restored provider lacked the record when it took a new one. */
     RISKS_WITHOUT_A_RECORD(true);

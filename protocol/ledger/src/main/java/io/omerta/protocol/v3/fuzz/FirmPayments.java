@@ -56,10 +56,12 @@ final class FirmPayments {
     /**
      * Those that overturned slots can have taken from a ledger. A payment falls with its own outcome, and with a slot that leads to it on
      * its chain. It can also wait, because an earlier lock of its payer has another outcome, or because its payer's income has fallen so.
+     *
+     * @param ungranted those whose admission was overturned
      */
-    Set<Hash> dependentOn(Set<Slot> overturned, Ledger ledger) {
+    Set<Hash> dependentOn(Set<Slot> overturned, Set<PeerId> ungranted, Ledger ledger) {
         Set<Hash> dependent = new LinkedHashSet<>();
-        Set<PeerId> poorer = new LinkedHashSet<>();
+        Set<PeerId> poorer = new LinkedHashSet<>(ungranted);
         for (int known = -1; known < dependent.size(); ) {
             known = dependent.size();
             paid.forEach((id, payment) -> {

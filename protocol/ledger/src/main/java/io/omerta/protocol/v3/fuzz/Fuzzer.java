@@ -5,13 +5,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one history. Even seeds draw an honest club, and odd seeds one with attackers. Histories share nothing. */
+/** Runs one history. Its seed chooses the kind of world, and all that is drawn. Histories share nothing. */
 public final class Fuzzer {
     /**
      * @param events what was drawn, in words
      * @param violation null if every claim has held
      */
-    public record Result(long seed, Map<Count, Long> counts, List<String> events, @Nullable Violation violation) {}
+    public record Result(
+            long seed,
+            Map<Count, Long> counts,
+            List<String> events,
+            @Nullable Violation violation) {}
 
     private Fuzzer() {}
 
@@ -20,7 +24,7 @@ public final class Fuzzer {
         Log log = new Log(club);
         Violation violation = null;
         try {
-            (seed % 2 == 0 ? new HonestWorld(club, log) : new CheatingWorld(club, log, without)).run();
+            worldOf(seed, club, log).run();
         } catch (Violation broken) {
             violation = broken;
         } catch (RuntimeException | AssertionError | StackOverflowError crash) {
@@ -29,5 +33,17 @@ public final class Fuzzer {
                     crash + " at " + Stream.of(crash.getStackTrace()).limit(3).toList());
         }
         return new Result(seed, log.counts(), log.events(), violation);
+    }
+
+    private static World worldOf(long seed, Club club, Log log) {
+        return switch (Math.floorMod(seed, 4)) {
+            case 0 -> new HonestWorld(club, log);
+            case 1 -> new CheatingWorld(club, log);
+            case 2 -> new OfficeWorld(club, log, false);
+            default ->
+                Math.floorMod(seed, 16) == 15
+                        ? new Ambush(club, log, Math.floorDiv(seed, 16))
+                        : new OfficeWorld(club, log, true);
+        };
     }
 }

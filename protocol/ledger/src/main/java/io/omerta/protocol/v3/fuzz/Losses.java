@@ -29,6 +29,9 @@ final class Losses {
         /** The lock has been firm at its provider, or has counted there 14 days after the start. */
         boolean isReleased;
 
+        /** Whether the provider listed the consumer when it served. */
+        boolean wasListed;
+
         /** The provider was restored since, and knows only what the history records. */
         boolean isForgotten;
 
@@ -69,6 +72,7 @@ final class Losses {
         log.count(Count.RENTALS_ON_TRUST, sale.servedMicros == 0 && !sale.isReleased ? 1 : 0);
         boolean risksMore = !sale.isReleased && totalMicros > sale.servedMicros;
         sale.servedMicros = totalMicros;
+        sale.wasListed |= provider.lists(sale.consumer);
         if (risksMore) {
             salesOf(provider).forEach((id, earlier) -> review(provider, id, earlier));
             require(provider, "risks", id -> 0);
@@ -150,14 +154,17 @@ final class Losses {
             long risk =
                     sale.isAtRisk() ? Math.max(0, servedMicros.applyAsLong(sale) - paidMicros.applyAsLong(lock)) : 0;
             beyondTrust.computeIfAbsent(
-                    sale.consumer,
-                    consumer -> provider.roll().listed().contains(consumer) ? -72 * Member.RATE * times : 0);
+                    sale.consumer, consumer -> wasListed(provider, consumer) ? -72 * Member.RATE * times : 0);
             beyondTrust.merge(sale.consumer, risk - times * sale.earnedMicros, Long::sum);
         });
         return beyondTrust.values().stream()
                         .mapToLong(micros -> Math.max(0, micros))
                         .sum()
                 - times * Member.ALLOWANCE;
+    }
+
+    private boolean wasListed(Member provider, PeerId consumer) {
+        return salesOf(provider).values().stream().anyMatch(sale -> sale.wasListed && sale.consumer.equals(consumer));
     }
 
     private Map<Hash, Sale> salesOf(Member provider) {

@@ -1,24 +1,26 @@
 package io.omerta.protocol.v3.fuzz;
 
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.RiskAccount;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.node.Office;
 import io.omerta.protocol.v3.node.Service;
 import io.omerta.protocol.v3.node.TrustLimits;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The host of one honest node of a {@link Club}. */
 public final class Member implements Transport {
@@ -41,7 +44,7 @@ public final class Member implements Transport {
         }
     }
 
-    public record Backup(HeapStore store, Club.Roll roll, Belief belief) {}
+    public record Backup(HeapStore store, Belief belief) {}
 
     public final Identity identity;
     public final PeerId id;
@@ -52,7 +55,7 @@ public final class Member implements Transport {
     private Belief belief;
     private HeapStore store;
     private LedgerNode node;
-    private Club.Roll roll;
+
     private long clockErrorMillis;
 
     private final Club club;
@@ -67,12 +70,15 @@ public final class Member implements Transport {
         this.founder = founder;
         this.belief = new Belief(club.reader.network().locks(), ALLOWANCE);
         this.store = club.stores.sibling();
-        this.roll = new Club.Roll(0, LedgerList.founding(founder), Collections.singleton(founder));
+
         this.node = open();
     }
 
     private LedgerNode open() {
-        return new LedgerNode(new LedgerNode.Setup(club.reader, identity.signer, store, founder, limits(belief), this));
+        LedgerNode opened = new LedgerNode(
+                new LedgerNode.Setup(club.reader, identity.signer, store, founder, limits(belief), this));
+        opened.observe(statement -> club.took(this, statement));
+        return opened;
     }
 
     public static TrustLimits limits(Belief belief) {
@@ -112,8 +118,21 @@ public final class Member implements Transport {
         return belief;
     }
 
-    public Club.Roll roll() {
-        return roll;
+    public History history() {
+        return node.history();
+    }
+
+    public Office office() {
+        return node.office();
+    }
+
+    /** The present term, as its ledgers have it. */
+    public Term term() {
+        return history().offices().present();
+    }
+
+    public boolean lists(PeerId peer) {
+        return history().roll().isListed(peer);
     }
 
     public List<Member> neighbours() {
@@ -202,38 +221,41 @@ public final class Member implements Transport {
 
     void linkUp(Member other) {
         run(own -> own.links().linkUp(other.id, now()));
-        gossip(other);
     }
 
-    public void signList(List<PeerId> witnesses, Collection<PeerId> listed) {
-        LedgerList list = call(own -> own.office().nextList(witnesses, Club.GRANT, now()));
-        hear(new Club.Roll(roll.number() + 1, list, new LinkedHashSet<>(listed)));
+    /** @param witnesses the next steward first */
+    public Hash propose(List<PeerId> witnesses, boolean isForced) {
+        return call(own -> own.office().propose(witnesses, isForced, now()));
     }
 
-    public void hear(Club.Roll newer) {
-        if (newer.number() > roll.number()) {
-            follow(newer);
-        }
+    /** Asks to be appointed, under a new key. */
+    public Hash appoint(List<PeerId> witnesses, boolean isForced) {
+        return call(own -> own.office().appoint(witnesses, this + " at " + now(), isForced, now()));
     }
 
-    void follow(Club.Roll chosen) {
-        roll = chosen;
-        run(own -> own.follow(chosen.list(), chosen.listed()::contains, now()));
-        links.keySet().forEach(this::gossip);
+    public void admit(PeerId member) {
+        run(own -> own.office().admit(List.of(member), Club.GRANT, now()));
     }
 
-    /** Makes the host pass on another list than its node follows, as if the newer one were delayed. */
-    public void gossipInstead(Club.Roll other) {
-        roll = other;
+    public void remove(PeerId member, boolean isExpulsion) {
+        run(own -> own.office().remove(List.of(member), isExpulsion, now()));
     }
 
-    private void gossip(Member to) {
-        Club.Roll sent = roll;
-        club.at(club.now() + club.draws.below(300), () -> to.hear(sent));
+    /** The owner chooses a change of steward now, or with null the founder. */
+    public void follow(@Nullable Hash term) {
+        follow(term, office().nextChoiceMillis(now()));
+    }
+
+    void follow(@Nullable Hash term, long chosenMillis) {
+        run(own -> own.office().follow(choice(term).at(chosenMillis), now()));
+    }
+
+    public Choice choice(@Nullable Hash term) {
+        return new Choice(new Appointment(founder, Club.KEY.id()), term, 0);
     }
 
     public Backup backup() {
-        return new Backup(store.copy(), roll, copy(belief));
+        return new Backup(store.copy(), copy(belief));
     }
 
     /** A real host keeps the limits in the node's store. */
@@ -267,12 +289,12 @@ public final class Member implements Transport {
         club.isolate(this);
         outsiders.clear();
         store = backup.store().copy();
-        roll = backup.roll();
+
         node = open();
         if (isRestored) {
-            node.restored(Club.ids(club.members));
+            node.restored();
         }
-        run(own -> own.follow(roll.list(), roll.listed()::contains, now()));
+        run(own -> own.wake(now()));
     }
 
     @Override

@@ -7,11 +7,13 @@ import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Checks {@link Claim#PLAIN_SUMS} by double entry over what the members were told to sign. It knows neither slots nor clearing. */
 public final class PlainSums {
-    /** @param reference the payment or lock */
+    /** @param reference the lock, the payment, or the id that its owner has given it */
     private record Transfer(Hash reference, PeerId from, PeerId to, long micros) {}
 
     private final Log log;
@@ -52,6 +54,14 @@ public final class PlainSums {
         List<Fact> facts = new ArrayList<>();
         history.forEach(facts::add);
         return facts;
+    }
+
+    /** All that a member holds, each after those that it names. */
+    public static List<Statement> statements(Member member) {
+        List<Statement> all = new ArrayList<>();
+        member.node().archive().forEach(all::add);
+        all.sort(Comparator.comparingInt(statement -> member.node().archive().rank(statement.id())));
+        return all;
     }
 
     void signed(Hash statement, Hash reference, PeerId from, PeerId to, long micros) {

@@ -16,6 +16,9 @@ final class Trade {
     /** A lock that its provider will close for a total. */
     private record Rental(Identity consumer, Member provider, Statement lock, long totalMicros) {}
 
+    /** An owner's order to pay, with the id that makes it safe to give again. */
+    private record Order(Hash id, Member payer, Member payee, long micros) {}
+
     /** A provider is asked for a rental in so many parts, so that it can meet a limit on the way. */
     private static final int PARTS = 8;
 
@@ -24,6 +27,7 @@ final class Trade {
     private final Log log;
     private final PlainSums sums;
     private final Losses losses;
+    private final List<Order> orders = new ArrayList<>();
     private final List<Rental> open = new ArrayList<>();
     private final List<Outcome> closings = new ArrayList<>();
 
@@ -48,8 +52,13 @@ final class Trade {
         log.count(Count.TRADES, 1);
         if (draws.below(5) < 2) {
             log.note(payer + " pays " + Log.credits(amount) + " to " + payee);
-            Hash payment = payer.pay(payee, amount);
-            sums.signed(payment, payment, payer.id, payee.id, amount);
+            if (draws.oneIn(2)) {
+                orders.add(new Order(Hash.ofWords(orders.size(), 0, 0, 0), payer, payee, amount));
+                obey(orders.getLast());
+            } else {
+                Hash payment = payer.pay(payee, amount);
+                sums.signed(payment, payment, payer.id, payee.id, amount);
+            }
             return;
         }
         Statement lock = payer.lock(payee, amount);
@@ -59,6 +68,25 @@ final class Trade {
         sums.receipt(lock.id(), payer.id, payee.id, total);
         // The last receipt may not have reached the provider.
         open.add(new Rental(payer.identity, payee, lock, draws.oneIn(5) ? total / 2 : total));
+    }
+
+    /** After a restore, an owner's script gives its orders again. */
+    void repeatOrders(Member payer) {
+        for (Order order : orders) {
+            if (order.payer().equals(payer)
+                    && payer.ledger().paymentFor(payer.id, order.id()) == null
+                    && payer.node().spendableMicros() >= order.micros()) {
+                log.note(payer + " is told again to pay " + Log.credits(order.micros()) + " to " + order.payee());
+                log.count(Count.REPEATED_PAYMENT_IDS, 1);
+                obey(order);
+            }
+        }
+    }
+
+    private void obey(Order order) {
+        Member payer = order.payer();
+        Hash payment = payer.call(node -> node.pay(order.payee().id, order.micros(), order.id(), payer.now()));
+        sums.signed(payment, order.id(), payer.id, order.payee().id, order.micros());
     }
 
     /** An attacker takes all the service that it can get for a lock. */

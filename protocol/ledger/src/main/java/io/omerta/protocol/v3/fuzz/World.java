@@ -1,27 +1,39 @@
 package io.omerta.protocol.v3.fuzz;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
-import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Judge;
+import io.omerta.protocol.v3.ledger.Obstacle;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A drawn month of a club with splits, absences, restarts, lost messages and wrong clocks. Subclasses add mishaps and judge the end. */
-abstract sealed class World permits HonestWorld, CheatingWorld {
+/** A club whose nodes are checked after each input. Subclasses decide what happens to it, and end with the checks that they need. */
+abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Ambush {
     static final int DAYS = 30;
+    static final long WITNESS_PAUSE_MILLIS = 10 * Club.MINUTE;
+
+    /** Of the owners' commands that bring a club together again. */
+    private static final int ROUNDS_MAX = 8;
 
     final Club club;
     final Draws draws;
     final Log log;
     final Conservation conservation;
-    final Firmness firmness;
+    final Owners owners;
     final PlainSums sums;
     final Losses losses;
     final Trade trade;
@@ -29,6 +41,8 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
     /** The honest members that have not left for good. */
     final List<Member> present = new ArrayList<>();
 
+    private final Verdict verdict;
+    private @Nullable Transcript transcript;
     private final Map<Member, Integer> sides = new LinkedHashMap<>();
 
     World(Club club, Log log) {
@@ -36,23 +50,51 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         this.draws = club.draws;
         this.log = log;
         this.conservation = new Conservation(log);
-        this.firmness = new Firmness(club, log);
+        this.owners = new Owners(club, log, conservation);
+        this.verdict = new Verdict(log);
         this.sums = new PlainSums(log);
         this.losses = new Losses(club, log);
         this.trade = new Trade(club, log, sums, losses);
         club.setEncodes(draws.oneIn(8));
     }
 
-    abstract void mishap(int day);
-
     /** @throws Violation if a claim is broken */
-    abstract void judge();
+    abstract void run();
 
-    final void run() {
+    /** Call it once the members have joined. */
+    final Transcript begin() {
+        Transcript begun = new Transcript(club);
+        transcript = begun;
+        present.addAll(club.members);
+        club.afterEachStatement((member, statement) -> {
+            begun.add(statement);
+            verdict.took(member, statement);
+        });
+        club.afterEachInput(member -> {
+            verdict.step(member, conservation.step(member));
+            losses.step(member);
+        });
+        return begun;
+    }
+
+    /** Starts the honest members of a network that the attacker has founded. It has yet to hand over. */
+    final Attacker foundedByAttacker(int honest, int lying) {
+        Identity founder = club.identity();
+        while (club.members.size() < honest) {
+            club.join(club.identity(), founder.id);
+        }
+        log.count(Count.CHEATING_HISTORIES, 1);
+        Attacker attacker = new Attacker(club, begin(), founder, lying);
+        conservation.granted(attacker.listed);
+        return attacker;
+    }
+
+    /** Thirty days with splits, absences, restarts, lost messages and wrong clocks. */
+    final void month(IntConsumer mishap) {
         double lossRate = draws.any(List.of(0.0, 0.0, 0.05));
         log.note(lossRate > 0 ? "links lose one message in twenty" : "links lose nothing");
         present.forEach(member -> member.setClockError(draws.oneIn(3) ? draws.below(600_000) - 300_000 : 0));
-        club.afterEachInput(this::check);
+
         for (int day = 0; day < DAYS; day++) {
             long end = club.now() + Club.DAY;
             club.setLossRate(lossRate);
@@ -76,41 +118,20 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
                 log.note(member + " restarts");
                 member.restart();
             }
-            mishap(day);
+            mishap.accept(day);
             club.run(end - club.now());
         }
         club.setLossRate(0);
-        judge();
-    }
-
-    private void check(Member member) {
-        if (conservation.step(member)) {
-            firmness.changed(member);
-        }
-        losses.step(member);
-        if (member.node().history().members().steward().equals(member.id)) {
-            firmness.watchSplits(member);
-        }
     }
 
     final void restore(Member member, Member.Backup backup) {
         log.note(member + " is restored from a backup");
         log.count(Count.RESTORES, 1);
+        log.count(Count.RESTORED_STEWARDS, member.office().isSteward() ? 1 : 0);
         sums.restored(member);
         losses.restored(member);
         member.restore(backup);
-    }
-
-    /** If the member is a witness, it counts as lying in unsealed slots. */
-    final void restoreAsUnreliable(Member member, Member.Backup backup) {
-        firmness.replaces(member.id, club.members);
-        // So does a restored steward that still waits for it: it may forget what it alone would have told that steward.
-        club.members.stream()
-                .filter(other -> other.node().office().isSteward()
-                        && other.node().office().unheardPeers().contains(member.id))
-                .forEach(steward -> firmness.replaces(steward.id, club.members));
-        restore(member, backup);
-        firmness.restored(member, club.members);
+        trade.repeatOrders(member);
     }
 
     /** Links most members of one side, and no others. */
@@ -126,80 +147,34 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         }
     }
 
-    /** The steward's owner does what its node asks for, and nothing else. Everybody who will ever come back is connected. */
-    private void actAsOwner(Member member) {
-        Members newest = member.roll().list().members();
-        if (!newest.steward().equals(member.id)) {
-            return;
-        }
-        if (member.node().office().listWarning().isPresent()) {
-            log.note(member + " is warned that its member list names a lost head, and signs another");
-            log.count(Count.LISTS_WITH_A_LOST_HEAD, 1);
-            member.run(node -> node.office().confirmRestore(member.now()));
-            member.run(node -> node.follow(
-                    node.office().withoutMissingHeads(), member.roll().listed()::contains, member.now()));
-            member.signList(newest.witnesses(), member.roll().listed());
-        } else if (!Club.ids(present).containsAll(member.node().office().unheardPeers())) {
-            log.note(member + " waits for a member that has left, so its owner confirms the restore");
-            member.run(node -> node.office().confirmRestore(member.now()));
-        }
-    }
-
-    /**
-     * Hosts report two lists with one number, and keep their own. The members then appoint the steward of one, and all
-     * follow that. Witnesses that it leaves out are replaced ones.
-     */
-    private void appointAfterAConflict() {
-        Club.Roll kept = present.get(0).roll();
-        if (present.stream().allMatch(member -> member.roll().equals(kept))) {
-            return;
-        }
-        List<PeerId> witnesses = kept.list().members().witnesses();
-        Claim.EQUAL_LEDGERS.require(
-                present.stream().allMatch(member -> member.roll().number() == kept.number()),
-                "the newest member list has not spread");
-        log.note("two member lists have the number " + kept.number() + ", so the members appoint "
-                + club.name(witnesses.get(0)));
-        log.count(Count.CONFLICTING_LISTS, 1);
-        present.stream()
-                .flatMap(member -> member.roll().list().members().witnesses().stream())
-                .filter(witness -> !witnesses.contains(witness))
-                .forEach(witness -> firmness.replaces(witness, present));
-        present.forEach(member -> member.follow(kept));
-        club.run(Club.HOUR);
-    }
-
     /** Links everybody for longer than any deadline, and checks that they agree. Nothing is handed over but by their own exchange. */
     final void heal() {
         log.note("all members are connected");
         List<Hash> held = present.stream()
-                .flatMap(member -> PlainSums.facts(member.node().history()).stream())
+                .flatMap(member -> PlainSums.facts(member.history()).stream())
                 .filter(fact -> !(fact instanceof Testimony))
                 .map(Fact::id)
                 .toList();
         present.forEach(Member::dropOutsiders);
         club.linkAll(present);
         club.run(Club.HOUR);
-        appointAfterAConflict();
-        present.forEach(this::actAsOwner);
+        for (int round = 0; round < ROUNDS_MAX && (agree() || owners.readmit(present)); round++) {
+            club.run(Club.HOUR);
+        }
         // The longest deadline is that of a provider for a lock that does not count.
         club.run(Belief.RISK_SECONDS * Club.SECOND + Club.GRACE);
-        Member first = present.get(0);
+        Member first = present.getFirst();
         Claim claim = Claim.EQUAL_LEDGERS;
         claim.require(held.stream().allMatch(first::holds), "a statement has not reached " + first);
         for (Member member : present) {
             String pair = first + " and " + member;
-            claim.require(
-                    member.node().office().listWarning().isEmpty(), member + " does not follow the newest member list");
-            claim.require(
-                    !member.node().office().isSteward()
-                            || member.node().office().unheardPeers().isEmpty(),
-                    member + " still waits for its peers after a restore");
             long wakeMillis = member.node().wakeMillis();
             claim.require(
                     wakeMillis == Long.MAX_VALUE,
                     member + " has not come to rest: it wakes in " + (wakeMillis - member.now()) / Club.HOUR
                             + " hours");
+            claim.require(
+                    first.term().equals(member.term()), pair + " follow the same steward, and are in different terms");
             claim.require(
                     first.node()
                             .archive()
@@ -207,22 +182,101 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
                             .equals(member.node().archive().digest()),
                     pair + " hold different statements");
             claim.require(
-                    PlainSums.balances(first.ledger()).equals(PlainSums.balances(member.ledger())),
-                    pair + " have different ledgers");
-            claim.require(
-                    PlainSums.balances(first.firm()).equals(PlainSums.balances(member.firm())),
-                    pair + " have different firm ledgers");
+                    first.history()
+                            .roll()
+                            .listed()
+                            .equals(member.history().roll().listed()),
+                    pair + " list different members");
+            requireEqualLedgers(first.history(), member.history(), pair);
         }
         conservation.end(draws.any(present));
+    }
+
+    private boolean agree() {
+        boolean hadToChoose = owners.agree(present);
+        if (hadToChoose && !log.counts().containsKey(Count.OWNERS_HAD_TO_AGREE)) {
+            log.count(Count.OWNERS_HAD_TO_AGREE, 1);
+        }
+        return hadToChoose;
+    }
+
+    private static void requireEqualLedgers(History one, History other, String pair) {
+        Claim.EQUAL_LEDGERS.require(
+                PlainSums.balances(one.ledger()).equals(PlainSums.balances(other.ledger())),
+                pair + " have different ledgers");
+        Claim.EQUAL_LEDGERS.require(
+                PlainSums.balances(one.firm()).equals(PlainSums.balances(other.firm())),
+                pair + " have different firm ledgers");
+    }
+
+    /** Whatever was withheld or lost with a restore appears. Then the judge says what that has overturned. */
+    final void judge(boolean isWithinAssumptions) {
+        Transcript all = requireNonNull(transcript);
+        Member first = present.getFirst();
+        List<Statement> hidden = all.all().stream()
+                .filter(statement -> present.stream().noneMatch(member -> member.holds(statement.id())))
+                .toList();
+        log.note(hidden.size() + " statements appear that no member has held");
+        all.withNames(hidden).stream()
+                .filter(statement -> !first.holds(statement.id()))
+                .forEach(first::submit);
+        heal();
+        requireEqualLedgers(all.history, first.history(), "the judge and " + first);
+        verdict.end(all.history, isWithinAssumptions);
         losses.end(first.ledger());
+        log.count(Count.HISTORIES_WITHIN_THE_ASSUMPTIONS, isWithinAssumptions ? 1 : 0);
+        log.count(Count.TERMS, all.history.offices().path().size() - 1);
+        log.count(Count.CHANGES_OF_STEWARD, all.history.offices().handovers().size());
         log.count(Count.WITNESSES_CAUGHT, first.slots().doubleTestimonies().size());
         log.count(
                 Count.CONTESTED_SLOTS,
-                PlainSums.facts(first.node().history()).stream()
+                PlainSums.facts(first.history()).stream()
                         .flatMap(fact ->
                                 fact instanceof Candidate candidate ? Stream.of(candidate.slot()) : Stream.empty())
                         .distinct()
                         .filter(slot -> first.slots().candidates(slot).size() > 1)
                         .count());
+    }
+
+    /** Checks {@link Claim#WAITS_END} after {@link #heal}. The steward's owner forces a term if its node says that anything waits. */
+    final void endWaits() {
+        Member steward = Owners.stewardAmong(present)
+                .orElseThrow(() -> new Violation(Claim.WAITS_END, "no honest member is the steward"));
+        for (Member member : present) {
+            Claim.WAITS_END.require(
+                    !member.office().isRestoring()
+                            || !Club.ids(present).containsAll(member.office().unheardPeers()),
+                    member + " still waits after a restore, although all have answered");
+        }
+        Optional<String> owed = Judge.owed(
+                steward.history(),
+                Club.ids(present.stream()
+                        .filter(member -> !member.office().dutiesWait())
+                        .toList()));
+        Claim.WAITS_END.require(owed.isEmpty(), owed.orElse(""));
+        Optional<Obstacle.Kind> worst = Obstacle.all(steward.history()).values().stream()
+                .map(Obstacle::kind)
+                .max(Comparator.naturalOrder());
+        if (worst.isPresent()) {
+            Count wait = steward.office().dutiesWait()
+                    ? Count.WAITS_AFTER_A_RESTORE
+                    : switch (worst.get()) {
+                        case TESTIMONY -> Count.WAITS_FOR_ABSENT_WITNESSES;
+                        case SIGN_OFFS -> Count.WAITS_FOR_SIGN_OFFS;
+                        case SPLIT -> Count.WAITS_IN_A_SPLIT;
+                        case DIVIDED -> Count.WAITS_WITH_DIVIDED_SIGN_OFFS;
+                    };
+            log.count(wait, 1);
+            log.note(steward + " forces a term, which ends " + wait);
+            steward.propose(
+                    Stream.concat(Stream.of(steward.id), Club.ids(present).stream())
+                            .distinct()
+                            .toList(),
+                    true);
+            heal();
+            Claim.WAITS_END.require(
+                    Obstacle.all(steward.history()).isEmpty(), "a forced term has left something undecided");
+        }
+        Claim.WAITS_END.require(!steward.office().lags(), steward + " waits for something that a term names");
     }
 }

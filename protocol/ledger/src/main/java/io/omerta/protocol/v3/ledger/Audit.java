@@ -66,7 +66,7 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
      * @throws IllegalStateException if an invariant is broken or they differ
      */
     public static void recompute(History history, Store scratch) {
-        History fresh = new History(scratch, history.terms(), history.members(), History.Observer.NONE);
+        History fresh = history.emptyLike(scratch);
         history.forEach(fresh::add);
         compare(history.ledger(), fresh.ledger(), history.terms());
         compare(history.firm(), fresh.firm(), history.terms());

@@ -42,6 +42,10 @@ final class Clearing {
         return accounts.getOrDefault(id, Account.EMPTY);
     }
 
+    boolean isEmpty() {
+        return accounts.isEmpty();
+    }
+
     Map<PeerId, Account> cleared() {
         if (!unsettled.isEmpty()) {
             clear();

@@ -1,10 +1,14 @@
 package io.omerta.protocol.v3.ledger;
 
-import io.omerta.protocol.v3.ledger.Fact.Addition;
-import io.omerta.protocol.v3.ledger.Fact.Admission;
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Follow;
+import io.omerta.protocol.v3.ledger.Fact.OfOffice;
+import io.omerta.protocol.v3.ledger.Fact.Origin;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
+import io.omerta.protocol.v3.ledger.Fact.SignOff;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.store.Codec;
@@ -13,15 +17,19 @@ import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of statements and a member list, with the two ledgers that follow from them. Equal sets and lists give equal ledgers, in
+ * A set of statements, with the offices and the two ledgers that follow from them. For one owner, equal sets give equal results, in
  * whichever order they came about. A statement costs time for the entries that it moves, not for the length of the history.
  */
 public final class History {
@@ -29,8 +37,11 @@ public final class History {
     public interface Observer {
         Observer NONE = new Observer() {};
 
-        /** A slot has a new candidate, testimony or seal, or the member list has changed. */
+        /** A slot has a new candidate, testimony or seal, or the term has changed. */
         default void slotChanged(Slot slot) {}
+
+        /** There is a new statement of office, or the {@link History#unsealedActs} or their testimony have changed. */
+        default void officesChanged() {}
 
         /** An entry has left the ledger's winning chain. */
         default void displaced(Entry entry) {}
@@ -38,37 +49,59 @@ public final class History {
         /** An entry may have begun or ceased to count in either ledger. Clearing is put off, so this can come while one is read. */
         default void recounted(Entry entry) {}
 
-        /** Whether a testimony is of a present witness, and names anything that is not in a sealed slot. */
+        /** Whether a testimony or sign-off is of a witness on the path, and names anything that is not sealed. */
         default void testimonyMatters(Hash testimony, boolean matters) {}
     }
-
-    private static final String IN_FORCE = "in force";
 
     private final LedgerTerms terms;
     private final Observer observer;
     private final Table<Hash, Fact> facts;
     private final Table<Hash, Testimony> testimonies;
-    private final Map<String, Members> list;
+    private final Follows follows;
+    private final Terms offices;
+    private final Roll roll;
+    private final Map<Hash, StewardAct> unsealedActs = new LinkedHashMap<>();
     private final Stewards stewards;
     private final Votes votes;
     private final Slots slots;
     private final Ledger ledger;
     private final Ledger firm;
 
-    /** @param first the member list of a new store; a used one has its own */
+    /** Of the owner that the store names, if any. */
     public History(Store store, LedgerTerms terms, Members first, Observer observer) {
+        this(store, terms, first, null, observer);
+    }
+
+    /**
+     * @param first what a new store {@linkplain Follows#assumed assumes}
+     * @param owner whose follows count
+     */
+    public History(Store store, LedgerTerms terms, Members first, @Nullable PeerId owner, Observer observer) {
         this.terms = terms;
         this.observer = observer;
         this.facts = store.history("facts", Codec.HASH, Codec.of(Fact.class));
         this.testimonies = store.history("testimonies", Codec.HASH, Codec.of(Testimony.class));
-        this.list = store.summary("members", Codec.TEXT, Codec.of(Members.class));
-        boolean isNew = list.isEmpty();
-        this.stewards = new Stewards(store, terms, list.computeIfAbsent(IN_FORCE, unused -> first));
+        this.follows = new Follows(store, owner, first);
+        this.offices = new Terms(store, "terms", terms, facts, follows, this::needsOf, this::signedOff);
+        this.stewards = new Stewards(store, terms, offices.members());
+        this.roll = new Roll(
+                terms,
+                follows,
+                new Terms(
+                        store,
+                        "roll",
+                        terms,
+                        facts,
+                        follows,
+                        fact -> fact.needs().offices(),
+                        testimony -> {}),
+                stewards);
         this.votes = new Votes(store, observer);
-        this.slots = new Slots(store, terms, stewards, votes);
+        this.slots = new Slots(store, terms, offices, stewards, votes);
+        stewards.acts().forEach(this::noteIfUnsealed);
         this.ledger = new Ledger(store, "ledger", terms, slots::winner, observer::displaced, observer::recounted);
         this.firm = new Ledger(store, "firm", terms, slots::decided, entry -> {}, observer::recounted);
-        if (isNew && terms.base() != null) {
+        if (terms.base() != null && ledger.isNew()) {
             terms.base().accounts().forEach(opening -> updateGrant(opening.account()));
             for (Base.OpenLock open : terms.openLocks()) {
                 updateGrant(open.lock().account());
@@ -100,13 +133,55 @@ public final class History {
         return stewards.members();
     }
 
+    /** The terms by which the ledgers go. Each statement of office counts here once all that it names has arrived. */
+    public Terms offices() {
+        return offices;
+    }
+
+    public Roll roll() {
+        return roll;
+    }
+
+    public Follows follows() {
+        return follows;
+    }
+
+    /** The witnessed acts that count and have no seal. */
+    public Collection<StewardAct> unsealedActs() {
+        return Collections.unmodifiableCollection(unsealedActs.values());
+    }
+
+    /** Whether a steward's act counts in the ledger. */
+    public boolean counts(StewardAct act) {
+        return stewards.seniority(act.id()) != null;
+    }
+
+    /** Whether an act that counts does so in the firm ledger too. */
+    public boolean isDecided(StewardAct act) {
+        return !act.isWitnessed() || !terms.has(Rule.WITNESSED_ADMISSIONS) || slots.isDecided(act);
+    }
+
+    /** The last acts that count, in the order of their stewards. Those that a member list pins need not have arrived. */
+    public List<Hash> countedHeads() {
+        return Stream.concat(members().pinned().stream(), heads(members().steward()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A history without statements, for the same owner. */
+    public History emptyLike(Store store) {
+        History empty = new History(store, terms, follows.assumed(), follows.owner(), Observer.NONE);
+        Optional.ofNullable(follows.origin()).ifPresent(empty::follow);
+        return empty;
+    }
+
     public @Nullable Fact fact(Hash id) {
         return facts.get(id);
     }
 
     /** What the steward has added to a member's balance in the base. */
     public long addedMicros(PeerId member) {
-        return stewards.addedMicros(member);
+        return stewards.addedMicros(member, act -> true);
     }
 
     /** Reads the whole history. */
@@ -114,7 +189,7 @@ public final class History {
         facts.forEach(action);
     }
 
-    /** The ends of a steward's chain, in ascending order: none or one, unless the steward was restored. */
+    /** The ends of a steward's chains, in ascending order: at most one of each, unless the steward was restored. */
     public List<Hash> heads(PeerId steward) {
         return stewards.heads(steward);
     }
@@ -129,45 +204,85 @@ public final class History {
             slots.add(candidate);
             update(candidate.slot());
         } else if (fact instanceof Testimony testimony) {
-            testimonies.put(testimony.id(), testimony);
-            hear(testimony).forEach(this::update);
-        } else {
-            if (fact instanceof Seal seal) {
+            count(testimony);
+        } else if (fact instanceof StewardAct act) {
+            if (act instanceof Seal seal) {
                 slots.add(seal);
             }
-            apply(stewards.add((StewardAct) fact));
+            apply(stewards.add(act));
+            roll.add(act);
+        } else if (fact instanceof Follow follow) {
+            follows.add(follow);
+        }
+        followOffices(offices.add(fact), roll.terms().add(fact));
+        if (fact instanceof OfOffice) {
+            observer.officesChanged();
         }
         return true;
     }
 
-    /** Changes the member list. */
-    public void follow(Members members) {
-        List<PeerId> before = members().witnesses();
-        list.put(IN_FORCE, members);
-        List<Hash> changed = stewards.follow(members);
-        if (!before.equals(members.witnesses())) {
-            hearAgain(peer -> before.contains(peer) != members.witnesses().contains(peer));
+    /** Says whose member lists count while the owner follows nothing else. */
+    public void follow(Origin origin) {
+        if (!origin.equals(follows.origin())) {
+            follows.set(origin);
+            var unused = roll.terms().choose();
+            followOffices(offices.choose(), true);
         }
-        apply(changed);
-        stewards.admitted().forEach(this::updateGrant);
-        List.copyOf(slots.unsealed()).forEach(this::update);
     }
 
-    /** Returns the slots in which the testimony counts. */
-    private List<Slot> hear(Testimony testimony) {
+    /** Changes what holds without a member list. */
+    public void assume(Members members) {
+        follows.assume(members);
+        followOffices(offices.choose(), roll.terms().choose());
+    }
+
+    private List<Hash> needsOf(OfOffice fact) {
+        List<Hash> testified = fact instanceof SignOff off && terms.has(Rule.SIGN_OFF_WAITS) ? off.ids() : List.of();
+        return Stream.of(testified, fact.needs().money(), fact.needs().offices())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private void signedOff(Testimony testimony) {
+        count(testimony);
+        observer.officesChanged();
+    }
+
+    private void count(Testimony testimony) {
+        testimonies.put(testimony.id(), testimony);
+        hear(testimony).forEach(this::update);
+    }
+
+    private void followOffices(boolean haveTermsChanged, boolean hasRollChanged) {
+        if (haveTermsChanged) {
+            List<Hash> changed = stewards.follow(offices.members());
+            hearAgain();
+            apply(changed);
+            stewards.admitted().forEach(this::updateGrant);
+            List.copyOf(slots.unsealed()).forEach(this::update);
+            observer.officesChanged();
+        }
+        if (hasRollChanged) {
+            roll.rebuild();
+        }
+    }
+
+    /** Returns the statements for which the testimony counts. */
+    private List<Fact> hear(Testimony testimony) {
         List<Hash> counted = new ArrayList<>();
-        List<Slot> open = new ArrayList<>();
-        if (members().witnesses().contains(testimony.witness())) {
-            for (Hash id : testimony.ids()) {
-                if (!(facts.get(id) instanceof Candidate candidate)) {
-                    counted.add(id);
-                } else if (slots.isOpen(candidate.slot())) {
-                    counted.add(id);
-                    open.add(candidate.slot());
-                    if (!terms.has(Rule.LASTING_TESTIMONY)) {
-                        slots.candidates(candidate.slot())
-                                .forEach(rival -> votes.forget(rival.id(), testimony.witness()::equals));
-                    }
+        List<Fact> open = new ArrayList<>();
+        for (Hash id : isOfWitness(testimony) ? testimony.ids() : List.<Hash>of()) {
+            Fact named = facts.get(id);
+            if (named instanceof Candidate candidate
+                    ? slots.isOpen(candidate.slot())
+                    : named == null || !slots.isSealed(named)) {
+                counted.add(id);
+                if (named != null) {
+                    open.add(named);
+                }
+                if (named instanceof Candidate candidate && !terms.has(Rule.LASTING_TESTIMONY)) {
+                    slots.candidates(candidate.slot())
+                            .forEach(rival -> votes.forget(rival.id(), testimony.witness()::equals));
                 }
             }
         }
@@ -175,42 +290,57 @@ public final class History {
         return open;
     }
 
-    /** @param changed admissions and seals that have begun or ceased to count, or have another seniority */
+    private boolean isOfWitness(Testimony testimony) {
+        return offices.present().witnesses().contains(testimony.witness())
+                || offices.path().stream()
+                        .anyMatch(term -> term.witnesses().contains(testimony.witness())
+                                && (Objects.equals(term.name(), testimony.term()) || !terms.has(Rule.VOTE_NAMES_TERM)));
+    }
+
+    /** @param changed acts that have begun or ceased to count, or have another seniority */
     private void apply(List<Hash> changed) {
-        if (changed.stream().anyMatch(id -> stewards.seniority(id) == null && facts.get(id) instanceof Seal)) {
-            // A list has left out seals of a former steward, so their slots are open again.
-            hearAgain(witness -> true);
-        }
         for (Hash id : changed) {
-            Fact act = facts.get(id);
-            if (act instanceof Admission admission) {
-                updateGrant(admission.member());
-            } else if (act instanceof Addition addition) {
-                updateGrant(addition.member());
-            } else if (act instanceof Seal seal) {
-                seal.ids().forEach(this::updateSlotOf);
+            Fact act = requireNonNull(facts.get(id));
+            if (act instanceof Seal seal) {
+                seal.ids().stream().map(facts::get).filter(Objects::nonNull).forEach(this::update);
+            } else {
+                update(act);
             }
         }
     }
 
-    /** Reads all testimony, which only a change of witnesses or the loss of a seal needs. */
-    private void hearAgain(Predicate<PeerId> witnesses) {
-        votes.forgetWitnesses(witnesses);
-        testimonies.forEach(testimony -> {
-            if (witnesses.test(testimony.witness())) {
-                hear(testimony);
-            }
-        });
+    /** Reads all testimony, which only a change of the terms needs: it has other witnesses, or has cancelled seals. */
+    private void hearAgain() {
+        votes.forgetAll();
+        testimonies.forEach(this::hear);
     }
 
     private void updateGrant(PeerId member) {
-        ledger.create(member, stewards.grantMicros(member), stewards.carriedMicros(member));
-        firm.create(member, stewards.grantMicros(member), stewards.carriedMicros(member));
+        ledger.create(member, stewards.grantMicros(member, act -> true), stewards.carriedMicros(member, act -> true));
+        firm.create(
+                member, stewards.grantMicros(member, this::isDecided), stewards.carriedMicros(member, this::isDecided));
     }
 
-    private void updateSlotOf(Hash id) {
-        if (facts.get(id) instanceof Candidate candidate) {
+    private void update(Fact named) {
+        if (named instanceof Candidate candidate) {
             update(candidate.slot());
+        } else if (named instanceof StewardAct act) {
+            if (act.isWitnessed()) {
+                noteIfUnsealed(act);
+                if (slots.isSealed(act)) {
+                    votes.forget(act.id());
+                }
+                observer.officesChanged();
+            }
+            Optional.ofNullable(Stewards.beneficiary(act)).ifPresent(this::updateGrant);
+        }
+    }
+
+    private void noteIfUnsealed(StewardAct act) {
+        if (act.isWitnessed() && counts(act) && !slots.isSealed(act)) {
+            unsealedActs.put(act.id(), act);
+        } else {
+            unsealedActs.remove(act.id());
         }
     }
 

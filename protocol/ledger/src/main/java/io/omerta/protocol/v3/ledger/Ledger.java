@@ -38,6 +38,11 @@ public final class Ledger {
     /** The winning chains, by the ids of their entries. A repeat that counts its origin is also found by the origin's id. */
     private final Table<Hash, Item> items;
 
+    record Request(PeerId account, Hash id) {}
+
+    /** The payment that pays each of an owner's ids. */
+    private final Table<Request, Hash> requests;
+
     Ledger(
             Store store,
             String name,
@@ -49,6 +54,7 @@ public final class Ledger {
         this.winners = winners;
         this.displaced = displaced;
         this.items = store.history(name + ".items", Codec.HASH, Codec.of(Item.class));
+        this.requests = store.history(name + ".requests", Codec.of(Request.class), Codec.HASH);
         this.clearing = new Clearing(store, name, items, terms.feeMicros(), recounted);
     }
 
@@ -83,6 +89,24 @@ public final class Ledger {
     /** The entry that puts one {@link #isOnChain on the chain}: itself, or its repeat. */
     public Entry link(Hash entry) {
         return item(entry).entry();
+    }
+
+    /** The first payment with a {@link Payment#request} on an account's chain. Later ones pay nothing. */
+    public @Nullable Hash paymentFor(PeerId account, Hash request) {
+        return requests.get(new Request(account, request));
+    }
+
+    /** Whether another payment on its account's chain has paid its request. */
+    public boolean isDuplicate(Entry origin) {
+        Request request = requestOf(origin);
+        Hash first = request == null ? null : requests.get(request);
+        return first != null && !first.equals(origin.id());
+    }
+
+    private @Nullable Request requestOf(Entry origin) {
+        return origin instanceof Payment payment && payment.request() != null && terms.has(Rule.PAY_ONCE)
+                ? new Request(payment.account(), payment.request())
+                : null;
     }
 
     /** Whether an entry is on its account's winning chain and does not wait. */
@@ -139,6 +163,11 @@ public final class Ledger {
     }
 
     // ---- Following the winners
+
+    /** Whether no account has ever had anything. */
+    boolean isNew() {
+        return clearing.isEmpty();
+    }
 
     void create(PeerId member, long grantMicros, long carriedMicros) {
         clearing.create(member, grantMicros, carriedMicros);
@@ -198,6 +227,10 @@ public final class Ledger {
     private void append(Entry entry) {
         Item item = itemOf(entry);
         put(item);
+        Request request = requestOf(entry.origin());
+        if (request != null && requests.get(request) == null) {
+            requests.put(request, entry.origin().id());
+        }
         clearing.append(item);
         Item lock = toppedUpBy(entry);
         if (lock != null) {
@@ -213,6 +246,10 @@ public final class Ledger {
             items.remove(entry.origin().id());
         }
         items.remove(entry.id());
+        Request request = requestOf(entry.origin());
+        if (request != null && !isOnChain(entry.origin().id()) && !isDuplicate(entry.origin())) {
+            requests.remove(request);
+        }
         Item lock = toppedUpBy(entry);
         if (lock != null) {
             put(lock.withTopUps(lock.topUps().subList(0, lock.topUps().size() - 1)));
@@ -241,7 +278,7 @@ public final class Ledger {
     private Item itemOf(Entry entry) {
         long position = clearing.uncleared(entry.account()).length() + 1;
         Entry origin = entry.origin();
-        boolean isNew = !(entry instanceof Repeat && isOnChain(origin.id()));
+        boolean isNew = !(entry instanceof Repeat && isOnChain(origin.id())) && !isDuplicate(origin);
         if (isNew && origin instanceof Payment payment) {
             return new Item(
                     entry, position, payment.payee(), payment.amountMicros(), payment.amountMicros(), List.of());

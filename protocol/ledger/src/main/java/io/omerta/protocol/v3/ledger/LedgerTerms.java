@@ -1,6 +1,8 @@
 package io.omerta.protocol.v3.ledger;
 
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param base null unless the network comes from protocol v2
  */
 @API(status = API.Status.INTERNAL)
-public record LedgerTerms(long feeMicros, List<Rule> disabled, @Nullable Base base) {
+public record LedgerTerms(
+        long feeMicros, List<Rule> disabled, @Nullable Base base) {
     public static final LedgerTerms STANDARD = new LedgerTerms(1_000, List.of());
 
     /** What a new network grants each member, unless its founder says otherwise: as many hours at a node's default price. */
@@ -52,6 +55,12 @@ public record LedgerTerms(long feeMicros, List<Rule> disabled, @Nullable Base ba
 
     public boolean has(Rule rule) {
         return !disabled.contains(rule);
+    }
+
+    /** Whether a term's witnesses among some signers are a {@link #quorum}. */
+    public boolean isQuorum(Fact.Term term, Collection<PeerId> signers) {
+        return term.witnesses().stream().filter(signers::contains).count()
+                >= quorum(term.witnesses().size());
     }
 
     /** The testimonies that decide a slot. Two quorums share over a third of the witnesses, and so an honest one. */

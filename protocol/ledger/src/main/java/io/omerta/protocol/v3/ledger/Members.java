@@ -4,14 +4,17 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashSet;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
- * What the ledger needs of the member list.
+ * Who decides about money.
  *
+ * @param steward all of whose acts count. A former one stays that until its successor has opened its term.
  * @param witnesses whose testimony counts
- * @param grantMicros the most that admissions create for one member
+ * @param grantMicros of the member list: the most that its admissions create for one member
  * @param pinned the last statements of former stewards that count, the oldest first
  */
+@API(status = API.Status.INTERNAL)
 public record Members(PeerId steward, List<PeerId> witnesses, long grantMicros, List<Hash> pinned) {
     public static final int WITNESSES_MAX = 15;
 

@@ -19,7 +19,7 @@ public enum Rule {
     RELEASE_WHEN_DUE,
     /** The steward seals what is decided. */
     SEAL,
-    /** A restored steward hears its peers before it signs a list, testimony or seal. */
+    /** A restored node hears a peer before it acts in an office, and a sole witness hears all. */
     RESTORED_STEWARD_WAITS,
     /** Of a former steward only the pinned chain counts. */
     PINNED_HEADS,
@@ -32,5 +32,29 @@ public enum Rule {
     /** An account releases a lock that is due and has no outcome. */
     RELEASE,
     /** A provider refuses a lock with less than the network's grace period. */
-    FULL_GRACE
+    FULL_GRACE,
+    /** A term begins only when over two thirds of the former witnesses have signed off for it. */
+    SIGN_OFF,
+    /** A seal only records a decision. Without this, the steward also seals a split in which all have testified. */
+    SEAL_ONLY_DECIDED,
+    /** A quorum of a former term ranks rivals. */
+    OLD_QUORUM_RANKS,
+    /** An admission is firm only when witnesses have decided it. */
+    WITNESSED_ADMISSIONS,
+    /** A testimony counts only in the term that it names. */
+    VOTE_NAMES_TERM,
+    /** A witness abstains where a former term may have decided for a rival. */
+    CARRY_OVER,
+    /** Only the present witnesses make a payment firm. */
+    PRESENT_QUORUM,
+    /** A member keeps to the changes of steward that it has accepted. */
+    FOLLOW,
+    /** A sign-off counts only with the statements that it testifies for. */
+    SIGN_OFF_WAITS,
+    /** A forced term outranks one that gets its sign-offs late. */
+    FORCED_FIRST,
+    /** An admission overrides only the removals that it names. */
+    REMOVAL_WINS,
+    /** An account's chain pays each of its owner's ids once. */
+    PAY_ONCE
 }

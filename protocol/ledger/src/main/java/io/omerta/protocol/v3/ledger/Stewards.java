@@ -9,6 +9,9 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,12 +20,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of money and of stewards. All admissions and seals of the present steward count, and of a former one those that lead to a
- * pinned head. A member gets the highest grant that was signed for it, at most the member list's, less what it had before the base.
+ * pinned head. A member gets the highest grant that was signed for it, less what it had before the base. A member list caps its own admissions.
  */
 final class Stewards {
     /** @param earlier the act of the same signer that arrived before this one */
@@ -39,9 +43,8 @@ final class Stewards {
     /** Of the acts that count. An earlier steward has a lower number. */
     private Map<Hash, Integer> seniorities = new LinkedHashMap<>();
 
-    private final Map<PeerId, Long> highestGrants = new LinkedHashMap<>();
-
-    private final Map<PeerId, Long> highestAdditions = new LinkedHashMap<>();
+    /** The admissions and additions that count. */
+    private final Map<PeerId, List<StewardAct>> creations = new LinkedHashMap<>();
 
     /** Where a pinned chain breaks off, because the act has not arrived. */
     private final Set<Hash> awaited = new LinkedHashSet<>();
@@ -74,26 +77,53 @@ final class Stewards {
         return seniorities.get(act);
     }
 
-    long grantMicros(PeerId member) {
+    long grantMicros(PeerId member, Predicate<StewardAct> counts) {
         Base.Opening opening = terms.base() == null ? null : terms.base().opening(member);
-        long micros = Math.min(highestGrants.getOrDefault(member, 0L), members.grantMicros());
+        long micros = 0;
+        for (StewardAct act : creations.getOrDefault(member, List.of())) {
+            if (act instanceof Admission admission && counts.test(act)) {
+                long most = act.isWitnessed() ? Long.MAX_VALUE : members.grantMicros();
+                micros = Math.max(micros, Math.min(admission.grantMicros(), most));
+            }
+        }
         return Math.max(0, micros - (opening == null ? 0 : opening.grantHadMicros()));
     }
 
-    long addedMicros(PeerId member) {
-        return highestAdditions.getOrDefault(member, 0L);
+    long addedMicros(PeerId member, Predicate<StewardAct> counts) {
+        return creations.getOrDefault(member, List.of()).stream()
+                .mapToLong(act -> act instanceof Addition addition && counts.test(act) ? addition.totalMicros() : 0)
+                .reduce(0, Math::max);
     }
 
     /** Without a base, additions create nothing. */
-    long carriedMicros(PeerId member) {
-        return terms.base() == null ? 0 : terms.base().moneyMicros(member) + addedMicros(member);
+    long carriedMicros(PeerId member, Predicate<StewardAct> counts) {
+        return terms.base() == null ? 0 : terms.base().moneyMicros(member) + addedMicros(member, counts);
     }
 
     Set<PeerId> admitted() {
-        return highestGrants.keySet();
+        return creations.keySet();
     }
 
-    /** The acts of a steward that none of its others follows: one, unless it was restored. */
+    /** Those that count. */
+    Collection<StewardAct> acts() {
+        return acts.values();
+    }
+
+    /** Whether they count or not. */
+    List<StewardAct> witnessedActsOf(PeerId signer) {
+        List<StewardAct> all = new ArrayList<>();
+        if (signer.equals(members.steward())) {
+            all.addAll(acts.values());
+        } else {
+            forEachOf(signer, all::add);
+            Collections.reverse(all);
+        }
+        return all.stream()
+                .filter(act -> act.isWitnessed() && act.steward().equals(signer))
+                .toList();
+    }
+
+    /** The acts of a steward that none of its others follows: one for each of its chains, unless it was restored. */
     List<Hash> heads(PeerId steward) {
         if (!steward.equals(members.steward())) {
             Heads others = new Heads();
@@ -131,8 +161,7 @@ final class Stewards {
         members = list;
         heads = null;
         seniorities = new LinkedHashMap<>();
-        highestGrants.clear();
-        highestAdditions.clear();
+        creations.clear();
         awaited.clear();
         inOffice.clear();
         inOffice.put(list.steward(), list.pinned().size());
@@ -160,22 +189,34 @@ final class Stewards {
         return row == null ? acts.get(id) : row.act();
     }
 
-    private void countChain(Hash head, int seniority) {
-        StewardAct last = find(head);
-        for (Hash id = head; id != null; ) {
+    /**
+     * The acts that lead to a head, the newest first.
+     *
+     * @param missing is told where the chain breaks off
+     */
+    List<StewardAct> chain(Hash head, Consumer<Hash> missing) {
+        List<StewardAct> chain = new ArrayList<>();
+        for (Hash id = head; id != null; id = chain.getLast().previous()) {
             StewardAct act = find(id);
-            if (act == null || last == null) {
-                awaited.add(id);
-                return;
+            if (act == null) {
+                missing.accept(id);
             }
-            if (!act.steward().equals(last.steward())) {
-                return;
+            if (act == null
+                    || (!chain.isEmpty()
+                            && !act.steward().equals(chain.getFirst().steward()))) {
+                break;
             }
+            chain.add(act);
+        }
+        return chain;
+    }
+
+    private void countChain(Hash head, int seniority) {
+        for (StewardAct act : chain(head, awaited::add)) {
             if (!terms.has(Rule.PINNED_HEADS)) {
                 inOffice.putIfAbsent(act.steward(), seniority);
             }
             count(act, seniority);
-            id = act.previous();
         }
     }
 
@@ -192,12 +233,18 @@ final class Stewards {
 
     private void count(StewardAct act, int seniority) {
         acts.putIfAbsent(act.id(), act);
-        seniorities.putIfAbsent(act.id(), seniority);
-        if (act instanceof Admission admission) {
-            highestGrants.merge(admission.member(), Math.max(0, admission.grantMicros()), Math::max);
-        } else if (act instanceof Addition addition) {
-            highestAdditions.merge(addition.member(), addition.totalMicros(), Math::max);
+        PeerId member = beneficiary(act);
+        if (seniorities.putIfAbsent(act.id(), seniority) == null && member != null) {
+            creations.put(member, Lists.with(creations.getOrDefault(member, List.of()), act));
         }
+    }
+
+    /** For whom an act creates money; null if it does not. */
+    static @Nullable PeerId beneficiary(StewardAct act) {
+        if (act instanceof Admission admission) {
+            return admission.member();
+        }
+        return act instanceof Addition addition ? addition.member() : null;
     }
 
     /** The ends of one signer's chain, from its acts in any order. */

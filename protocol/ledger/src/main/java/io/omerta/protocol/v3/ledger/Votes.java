@@ -1,6 +1,7 @@
 package io.omerta.protocol.v3.ledger;
 
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.store.Added;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
@@ -9,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** The testimony that can rank a statement: that of present witnesses, in unsealed slots or for statements that have not arrived. */
+/** The testimony that can rank a statement: that of the witnesses on the path, for what is unsealed or has not arrived. */
 final class Votes {
     /** One id of a testimony. */
-    record Vote(PeerId witness, Hash testimony) {}
+    record Vote(
+            PeerId witness, Hash testimony, @Added @Nullable Hash term) {}
 
     private final Map<Hash, List<Vote>> byCandidate;
 
@@ -32,32 +35,9 @@ final class Votes {
         return byCandidate.getOrDefault(candidate, List.of());
     }
 
-    boolean has(Hash candidate, PeerId witness) {
-        return isAmong(of(candidate), witness);
-    }
-
-    /** How many of some witnesses have testified for a candidate. */
-    int count(Hash candidate, List<PeerId> witnesses) {
-        List<Vote> votes = of(candidate);
-        int count = 0;
-        for (PeerId witness : witnesses) {
-            count += isAmong(votes, witness) ? 1 : 0;
-        }
-        return count;
-    }
-
-    private static boolean isAmong(List<Vote> votes, PeerId witness) {
-        for (Vote vote : votes) {
-            if (vote.witness().equals(witness)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** @param unsealed those of the testimony's ids that still matter */
     void add(Testimony testimony, List<Hash> unsealed) {
-        Vote vote = new Vote(testimony.witness(), testimony.id());
+        Vote vote = new Vote(testimony.witness(), testimony.id(), testimony.term());
         // Witnesses name much the same ids, so most of these can share one list.
         List<Vote> earlier = List.of();
         List<Vote> withVote = List.of(vote);
@@ -91,18 +71,9 @@ final class Votes {
         byCandidate.compute(candidate, (id, old) -> kept.isEmpty() ? null : List.copyOf(kept));
     }
 
-    /** Leaves it to the caller to {@link #add} each testimony of these witnesses again. */
-    void forgetWitnesses(Predicate<PeerId> witnesses) {
-        for (Hash candidate : List.copyOf(byCandidate.keySet())) {
-            List<Vote> kept = new ArrayList<>();
-            for (Vote vote : of(candidate)) {
-                if (witnesses.test(vote.witness())) {
-                    remaining.remove(vote.testimony());
-                } else {
-                    kept.add(vote);
-                }
-            }
-            byCandidate.compute(candidate, (id, old) -> kept.isEmpty() ? null : List.copyOf(kept));
-        }
+    /** Leaves it to the caller to {@link #add} each testimony again. */
+    void forgetAll() {
+        byCandidate.clear();
+        remaining.clear();
     }
 }

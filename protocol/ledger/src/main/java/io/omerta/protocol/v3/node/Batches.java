@@ -10,9 +10,13 @@ final class Batches {
     private Batches() {}
 
     static List<List<Hash>> of(List<Hash> ids) {
+        return of(ids, Reader.IDS_MAX);
+    }
+
+    static List<List<Hash>> of(List<Hash> ids, int idsMax) {
         List<List<Hash>> batches = new ArrayList<>();
-        for (int start = 0; start < ids.size(); start += Reader.IDS_MAX) {
-            batches.add(ids.subList(start, Math.min(ids.size(), start + Reader.IDS_MAX)));
+        for (int start = 0; start < ids.size(); start += idsMax) {
+            batches.add(ids.subList(start, Math.min(ids.size(), start + idsMax)));
         }
         return batches;
     }

@@ -6,8 +6,11 @@ import java.util.function.Consumer;
 
 /** What a node signs of its own accord in one of its roles. */
 interface Duty {
-    /** Takes a note of a change. The ledgers are in the middle of it, and only the member list may be read. */
+    /** Takes a note of a change. The ledgers are in the middle of it, and only the offices may be read. */
     void slotChanged(Slot slot);
+
+    /** The same for {@link History.Observer#officesChanged}. */
+    default void officesChanged() {}
 
     /**
      * Signs what is due.

@@ -3,11 +3,15 @@ package io.omerta.protocol.v3.node;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Follow;
+import io.omerta.protocol.v3.ledger.Fact.OfOffice;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.ledger.Fact.Roster;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -18,6 +22,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
@@ -170,8 +175,9 @@ final class Intake {
         }
         long today = Math.floorDiv(nowMillis, Millis.DAY);
         boolean isRationed = !isTrusted(guest.from()) && !isOwn(statement, fact) && !isHarmless(fact);
+        // A member list can be two thousand times as long as a payment.
         if (isRationed
-                && takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX
+                && (fact instanceof Roster || takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX)
                 && network.ledger().has(Rule.UNLISTED_LIMIT)) {
             return refused(Refusal.UNLISTED);
         }
@@ -259,9 +265,25 @@ final class Intake {
             return history.slots().candidates(outcome.slot()).isEmpty()
                     && history.ledger().counts(outcome.lock().id());
         }
+        Terms terms = history.roll().terms();
         if (fact instanceof Testimony testimony) {
-            return history.members().witnesses().contains(testimony.witness());
+            return terms.present().witnesses().contains(testimony.witness())
+                    || history.members().witnesses().contains(testimony.witness());
         }
-        return ((StewardAct) fact).steward().equals(history.members().steward());
+        if (fact instanceof StewardAct act) {
+            return act.steward().equals(history.members().steward())
+                    || act.steward().equals(terms.members().steward())
+                    || (act.isWitnessed() && lacksChosenTerm());
+        }
+        return terms.matters((OfOffice) fact) || (!(fact instanceof Follow) && lacksChosenTerm());
+    }
+
+    /** A newcomer cannot tell the offices that lead to its invite's term from others until that has arrived. */
+    private boolean lacksChosenTerm() {
+        return history.follows().own().stream()
+                .max(Comparator.comparingLong(Follow::chosenMillis))
+                .filter(follow -> history.fact(follow.term()) == null
+                        && !history.roll().terms().hasBegun(follow.term()))
+                .isPresent();
     }
 }

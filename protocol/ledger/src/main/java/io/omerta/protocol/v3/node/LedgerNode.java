@@ -9,6 +9,8 @@ import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Transport;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.OfOffice;
+import io.omerta.protocol.v3.ledger.Fact.SignOff;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Author;
@@ -23,7 +25,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's ledger, as a state machine without I/O, clock or threads. The host passes the time with each input, and calls {@link #wake}
@@ -50,11 +53,12 @@ public final class LedgerNode {
     private final Author author;
     private final Archive archive;
     private final History history;
-    private final NewestList newest;
+    private final Follower follower;
+    private final Memberships memberships;
     private final Exchange exchange;
     private final Intake intake;
     private final Payer payer;
-    private final Splits splits;
+
     private final Map<Role, Duty> duties = new LinkedHashMap<>();
     private final Map<Role, Boolean> abstentions;
     private final Provider provider;
@@ -69,6 +73,8 @@ public final class LedgerNode {
     private Consumer<Statement> observer = statement -> {};
     private boolean hasSigned;
     private boolean isSilent;
+    private boolean haveOfficesChanged;
+    private long rollChanges = -1;
     private long wakeMillis = Long.MIN_VALUE;
 
     public LedgerNode(Setup setup) {
@@ -80,35 +86,27 @@ public final class LedgerNode {
         this.author = new Author(reader, setup.signer());
         this.archive = new Archive(store, reader);
         this.history = new History(
-                store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
-        this.newest = new NewestList(self, history.members());
-        this.exchange = new Exchange(self, archive, newest::isListed, wiring);
-        this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
-        this.links = new Links(self, reader, exchange, intake, new Visitors(newest::isListed), this::wake);
+                store, network.ledger(), LedgerList.founding(setup.founder()).members(), self, wiring);
+        Predicate<PeerId> isListed = history.roll()::isListed;
+        this.follower = new Follower(author, history);
+        this.memberships = new Memberships(self, history, archive, follower);
+        this.restore = new Restore(self, store, history);
+        this.exchange = new Exchange(self, archive, isListed, wiring);
+        this.intake = new Intake(self, network, store, history, archive, isListed, wiring);
+        this.links = new Links(self, reader, exchange, intake, new Visitors(isListed), this::wake);
         this.payer = new Payer(author, store, history, archive, () -> !isSilent);
-        this.splits = new Splits(store, exchange::reconcileWithListed);
-        Steward steward = new Steward(author, store, history, archive, splits, () -> office().maySign());
+        Steward steward = new Steward(author, store, history, archive, restore);
         duties.put(Role.PAYER, payer);
-        duties.put(Role.WITNESS, new Witness(author, store, history, () -> office().maySign()));
+        duties.put(Role.WITNESS, new Witness(author, store, history, restore));
         duties.put(Role.STEWARD, steward);
         this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
         this.provider = new Provider(
-                self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), newest::isListed);
+                self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), isListed);
         this.witnessChoice = new WitnessChoice(store, history);
-        this.restore = new Restore(store);
+
         this.serving = new Serving(provider, this::wake);
         this.office = new Office(
-                self,
-                history,
-                archive,
-                newest,
-                steward,
-                witnessChoice,
-                restore,
-                links,
-                () -> isSilent,
-                this::publish,
-                this::wake);
+                author, reader.hasher(), history, steward, follower, witnessChoice, restore, this::publish, this::wake);
     }
 
     public Links links() {
@@ -121,6 +119,10 @@ public final class LedgerNode {
 
     public Office office() {
         return office;
+    }
+
+    public Memberships memberships() {
+        return memberships;
     }
 
     // ---- Inputs from the host
@@ -136,43 +138,43 @@ public final class LedgerNode {
         long next;
         do {
             hasSigned = false;
-            if (newest.handTo(history, archive)) {
-                witnessChoice.listChanged();
+            if (haveOfficesChanged) {
+                haveOfficesChanged = false;
+                witnessChoice.termChanged();
             }
-            restore.follows(newest.numberInForce());
+            if (!isSilent) {
+                follower.act(statement -> publish(statement, nowMillis));
+            }
             next = Millis.NEVER;
             for (Map.Entry<Role, Duty> duty : duties.entrySet()) {
-                if (!abstentions.containsKey(duty.getKey())) {
+                // A silent payer still notes what it owes.
+                if (!abstentions.containsKey(duty.getKey()) && (!isSilent || duty.getKey() == Role.PAYER)) {
                     next = Math.min(next, duty.getValue().act(statement -> publish(statement, nowMillis), nowMillis));
                 }
             }
         } while (hasSigned);
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
-        exchange.setLacking(newest.isPending(), nowMillis);
+        if (rollChanges != history.roll().changes()) {
+            rollChanges = history.roll().changes();
+            exchange.listChanged(nowMillis);
+        }
+        boolean waits = office.dutiesWait();
+        exchange.setLacking(office.lags() || waits, nowMillis);
         wakeMillis = Math.min(next, exchange.act(nowMillis));
-        if (restore.follows(newest.numberInForce())
-                || (splits.hasNewAnswer() && !abstentions.containsKey(Role.STEWARD))) {
+        if (waits && !office.dutiesWait()) {
             // The last answer had waited for its turn, so the duties have not seen it.
             wakeMillis = nowMillis;
         }
     }
 
-    /** Gives the node the newest member list that the host has verified: at each start, and whenever there is a new one. */
-    public void follow(LedgerList list, Predicate<PeerId> isListed, long nowMillis) {
-        newest.set(list, isListed);
-        exchange.listChanged(list.number(), nowMillis);
-        wake(nowMillis);
-    }
-
     /**
-     * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
-     * has reconciled with these peers and follows their member list, since it could otherwise seal a rival of what it has forgotten.
-     * Another witness waits for any one peer. Payments need not wait, and a provider charges its limits for the locks that it may have
-     * served. Further calls add peers; without any, the node waits until one is added.
+     * Says that the store comes from a backup; call it before any other input. The node then acts in no office until it has reconciled
+     * with a peer, and as the sole witness decides nothing until it has with its {@link Office#unheardPeers}. Payments need not wait, and a
+     * provider charges its limits for the locks that it may have served.
      */
-    public void restored(Collection<PeerId> knownPeers) {
+    public void restored() {
         provider.restored();
-        restore.waitFor(knownPeers.stream().filter(peer -> !peer.equals(self)).toList());
+        restore.begin();
     }
 
     /** From now on this object signs nothing by itself. The next one on its store does what is left to do. */
@@ -203,11 +205,16 @@ public final class LedgerNode {
      * @throws IllegalArgumentException if the amount is not between 1 and {@link #spendableMicros}
      */
     public Hash pay(PeerId payee, long amountMicros, long nowMillis) {
+        return pay(payee, amountMicros, null, nowMillis);
+    }
+
+    /** The same with a {@link Fact.Payment#request}. */
+    public Hash pay(PeerId payee, long amountMicros, @Nullable Hash request, long nowMillis) {
         if (amountMicros < 1 || amountMicros > spendableMicros()) {
             throw new IllegalArgumentException("cannot pay " + amountMicros
                     + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
         }
-        Statement payment = author.payment(payer.head(), payee, amountMicros, nowMillis);
+        Statement payment = author.payment(payer.head(), payee, amountMicros, nowMillis, request);
         publish(payment, nowMillis);
         wake(nowMillis);
         links.tellIfVisitor(payee, payment);
@@ -327,6 +334,12 @@ public final class LedgerNode {
         }
 
         @Override
+        public void officesChanged() {
+            haveOfficesChanged = true;
+            duties.values().forEach(Duty::officesChanged);
+        }
+
+        @Override
         public void recounted(Entry entry) {
             provider.changed(entry.origin().id());
             for (Watcher watcher : watchers) {
@@ -350,6 +363,13 @@ public final class LedgerNode {
             witnessChoice.taken(fact, isFetched, nowMillis);
             provider.taken(statement, fact, nowMillis);
             exchange.spread(statement, from, isFetched, nowMillis);
+            if (fact instanceof OfOffice office && !isFetched) {
+                Stream.concat(
+                                office.needs().money().stream(),
+                                office instanceof SignOff off ? off.ids().stream() : Stream.empty())
+                        .filter(id -> !archive.holds(id))
+                        .forEach(id -> exchange.want(from, id));
+            }
             boolean isOld = isFetched && archive.rank(statement.id()) * Millis.MINUTE < nowMillis - Millis.DAY;
             if (!isOld) {
                 signers.count(statement.signer(fact), nowMillis);
@@ -380,10 +400,7 @@ public final class LedgerNode {
         @Override
         public void reconciled(PeerId neighbour, boolean isComplete) {
             if (isComplete) {
-                restore.answered(neighbour, exchange.listNumberOf(neighbour));
-                if (newest.isListed(neighbour)) {
-                    splits.answered();
-                }
+                restore.answered(neighbour);
             }
             transport.reconciled(neighbour, isComplete);
         }

@@ -1,160 +1,266 @@
 package io.omerta.protocol.v3.node;
 
-import io.omerta.protocol.v3.exchange.Archive;
+import static java.util.Objects.requireNonNullElse;
+
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.v3.ledger.Base;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.ledger.Terms;
+import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node as the steward or a witness: the commands of its owner, what it knows of member lists and witnesses, and when a restore makes
- * it wait. Commands are inputs of the {@link LedgerNode}.
- */
+/** What an owner orders of a node about members and offices, and what holds it up. Commands are inputs of the {@link LedgerNode}. */
 public final class Office {
-    private final PeerId self;
+    private final Author author;
+    private final Hasher hasher;
     private final History history;
-    private final Archive archive;
-    private final NewestList newest;
     private final Steward steward;
+    private final Follower follower;
     private final WitnessChoice witnessChoice;
     private final Restore restore;
-    private final Links links;
-    private final BooleanSupplier isSilent;
     private final ObjLongConsumer<Statement> publish;
     private final LongConsumer wake;
 
     Office(
-            PeerId self,
+            Author author,
+            Hasher hasher,
             History history,
-            Archive archive,
-            NewestList newest,
             Steward steward,
+            Follower follower,
             WitnessChoice witnessChoice,
             Restore restore,
-            Links links,
-            BooleanSupplier isSilent,
             ObjLongConsumer<Statement> publish,
             LongConsumer wake) {
-        this.self = self;
+        this.author = author;
+        this.hasher = hasher;
         this.history = history;
-        this.archive = archive;
-        this.newest = newest;
         this.steward = steward;
+        this.follower = follower;
         this.witnessChoice = witnessChoice;
         this.restore = restore;
-        this.links = links;
-        this.isSilent = isSilent;
         this.publish = publish;
         this.wake = wake;
     }
 
-    /**
-     * Signs an admission, and returns its id. The member gets at most the list's grant.
-     *
-     * @throws IllegalStateException if this node is not the steward
-     */
-    public Hash admit(PeerId member, long grantMicros, long nowMillis) {
-        if (!isSteward()) {
-            throw new IllegalStateException("only the steward admits members, and that is "
-                    + history.members().steward());
+    // ---- Any member
+
+    /** Takes an owner's choice. Repeating one changes nothing, and of two the later holds. */
+    public void follow(Choice choice, long nowMillis) {
+        Fact.Origin origin = LedgerList.origin(choice.appointment(), hasher);
+        history.follow(origin);
+        if (choice.term() != null || choice.chosenMillis() > 0) {
+            Statement follow = author.follow(requireNonNullElse(choice.term(), origin.id()), choice.chosenMillis());
+            if (history.fact(follow.id()) == null) {
+                publish.accept(follow, nowMillis);
+            }
         }
-        return publishNow(steward.admission(member, grantMicros, nowMillis), nowMillis);
+        wake.accept(nowMillis);
+    }
+
+    /**
+     * Whether a choice is from before a change of steward that this node follows, as the invite of a member that has missed it is. To take
+     * it can undo all that has become firm since, like a forced term.
+     */
+    public boolean goesBack(Choice choice) {
+        Terms terms = history.offices();
+        Hash chosen = choice.term();
+        List<Hash> path = terms.path().stream().map(Term::id).toList();
+        Fact.Roster list = terms.roster();
+        boolean isOnPath = chosen == null
+                ? list != null && list.origin().equals(LedgerList.origin(choice.appointment(), hasher))
+                : path.contains(chosen);
+        return isOnPath
+                && terms.handovers().stream()
+                        .anyMatch(change -> chosen == null || path.indexOf(change.id()) > path.indexOf(chosen));
+    }
+
+    /** The time of a choice that the owner makes now. */
+    public long nextChoiceMillis(long nowMillis) {
+        return follower.nextChoiceMillis(nowMillis);
+    }
+
+    /**
+     * Asks to be appointed in the steward's place, and follows that term. Returns its id.
+     *
+     * @param witnesses this node first
+     * @param keyId of the new network key, which the steward is not to get
+     * @throws IllegalStateException with the {@link #termRefusal}
+     */
+    public Hash appoint(List<PeerId> witnesses, String keyId, boolean isForced, long nowMillis) {
+        PeerId former = history.offices().present().steward();
+        List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
+        Hash term = signTerm(
+                witnesses, isForced, new Fact.NewKey(keyId, history.roll().newestKeyIds()), expelled, nowMillis);
+        if (!expelled.isEmpty()) {
+            publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
+        }
+        wake.accept(nowMillis);
+        return term;
+    }
+
+    // ---- The steward. Each command throws an IllegalStateException with its refusal.
+
+    /**
+     * Lists members. Each gets the highest grant that was signed for it.
+     *
+     * @param grantMicros null if they are never to get one
+     */
+    public void admit(List<PeerId> members, @Nullable Long grantMicros, long nowMillis) {
+        require(actRefusal());
+        for (PeerId member : members) {
+            restore.keep(member);
+            List<Hash> named = Stream.concat(history.roll().removals(member).stream(), Known.openings(history).stream())
+                    .toList();
+            publish.accept(author.admission(steward.actsHead(), member, grantMicros, named), nowMillis);
+        }
+        wake.accept(nowMillis);
+    }
+
+    /** Takes members off the list. An expulsion also changes the network key. */
+    public void remove(List<PeerId> members, boolean isExpulsion, long nowMillis) {
+        require(actRefusal());
+        if (members.contains(author.id())) {
+            throw new IllegalArgumentException("the steward has to be on the list");
+        }
+        for (PeerId member : members) {
+            restore.keep(member);
+            publish.accept(
+                    author.removal(steward.actsHead(), member, isExpulsion, nowMillis, Known.openings(history)),
+                    nowMillis);
+        }
+        if (isExpulsion) {
+            publish.accept(steward.keyChange(nowMillis), nowMillis);
+        }
+        wake.accept(nowMillis);
     }
 
     /**
      * Signs an addition, and returns its id. The member need not be in the base: the steward's old ledger may never have known it.
      *
-     * @throws IllegalStateException if the network has no base, or this node is not the steward
      * @throws IllegalArgumentException if the total is out of range
      */
     public Hash add(PeerId member, long totalMicros, long nowMillis) {
         if (history.terms().base() == null) {
             throw new IllegalStateException("only a network with a base has differences to settle");
-        } else if (!steward.isInOffice() || !newest.steward().equals(self)) {
-            throw new IllegalStateException("only the steward signs additions; ask its owner to run this command");
         } else if (totalMicros < 0 || totalMicros > Base.MICROS_MAX) {
             throw new IllegalArgumentException("an addition is 0 to 2^60 micro-credits");
         }
-        return publishNow(steward.addition(member, totalMicros, nowMillis), nowMillis);
-    }
-
-    private Hash publishNow(Statement statement, long nowMillis) {
-        publish.accept(statement, nowMillis);
+        require(actRefusal());
+        Statement addition = author.addition(steward.actsHead(), member, totalMicros, Known.openings(history));
+        publish.accept(addition, nowMillis);
         wake.accept(nowMillis);
-        return statement.id();
+        return addition.id();
     }
 
     /**
-     * Prepares the next member list, which the host must sign and {@link LedgerNode#follow} before any other input. The steward may hand over,
-     * and a node that its owner has appointed may name itself.
+     * Proposes the next term, and returns its id.
      *
      * @param witnesses the next steward first
-     * @throws IllegalStateException if this node is neither steward, or is {@link #isRestoring restored}; or if the steward changes and
-     *     the node lacks heads that the newest list names. If those are lost for good, the host can follow {@link #withoutMissingHeads}.
-     * @throws IllegalArgumentException if the grant would fall, or the witnesses are not 1 to 15 different peers
+     * @param isForced whether it begins without sign-offs. That can undo what the present witnesses have made firm.
+     * @throws IllegalArgumentException if the witnesses are not 1 to 15 different peers
      */
-    public LedgerList nextList(List<PeerId> witnesses, long grantMicros, long nowMillis) {
-        if (witnesses.isEmpty()) {
-            throw new IllegalArgumentException("a member list needs at least one witness: its steward");
+    public Hash propose(List<PeerId> witnesses, boolean isForced, long nowMillis) {
+        if (!isSteward()) {
+            require(actRefusal());
         }
-        listRefusal(witnesses.get(0)).ifPresent(why -> {
-            throw new IllegalStateException(why);
-        });
+        Hash term = signTerm(witnesses, isForced, null, List.of(), nowMillis);
         wake.accept(nowMillis);
-        LedgerList next = steward.nextList(
-                newest.list(),
-                witnesses.get(0),
-                witnesses,
-                grantMicros,
-                seal -> publish.accept(seal, nowMillis),
-                nowMillis);
-        wake.accept(nowMillis);
-        return next;
+        return term;
     }
 
-    /** Why this node would not sign a list with that steward. Ask before an appointment, since nobody is listed until its first list. */
-    public Optional<String> listRefusal(PeerId nextSteward) {
-        PeerId present = newest.steward();
-        boolean holdsNames = !lacksHeads();
-        if (!self.equals(present) && !self.equals(nextSteward)) {
-            return Optional.of("only the steward signs member lists, and that is " + present);
-        } else if (waitsForPeers() && !holdsNames) {
-            return Optional.of(
-                    "this node was restored, and nobody has sent admissions or seals that the member list names;"
-                            + " connect to a member that has them, or confirm the restore");
-        } else if (waitsForPeers()) {
-            return Optional.of("this node was restored, and "
-                    + (restore.unheard().isEmpty()
-                            ? "has met no member since; wait for one"
-                            : "has not heard from " + restore.unheard().size()
-                                    + " of its members; wait for their answers")
-                    + ", or confirm the restore");
-        } else if (!present.equals(nextSteward) && !holdsNames) {
-            return Optional.of(
-                    "this node lacks admissions or seals that the member list names, and a new steward would cancel them;"
-                            + " connect to a member that has them");
+    private Hash signTerm(
+            List<PeerId> witnesses,
+            boolean isForced,
+            Fact.@Nullable NewKey key,
+            List<PeerId> expelled,
+            long nowMillis) {
+        if (witnesses.isEmpty()
+                || witnesses.size() > Members.WITNESSES_MAX
+                || witnesses.stream().distinct().count() < witnesses.size()) {
+            throw new IllegalArgumentException("a term has 1 to " + Members.WITNESSES_MAX
+                    + " witnesses, each once, but " + witnesses.size() + " were named");
         }
-        return Optional.empty();
-    }
-
-    /** What the host must {@link LedgerNode#follow} when its owner gives up the heads of a {@link #listWarning}. Its next list then names none of them. */
-    public LedgerList withoutMissingHeads() {
-        return newest.withoutMissingHeads(history.members(), archive);
-    }
-
-    /** The owner's word that a restored steward need not wait for the remaining peers. */
-    public void confirmRestore(long nowMillis) {
-        restore.confirm();
+        require(termRefusal(isForced));
         wake.accept(nowMillis);
+        steward.sealAhead(seal -> publish.accept(seal, nowMillis), nowMillis);
+        Statement term =
+                author.term(history.offices().present().id(), witnesses, isForced, key, expelled, Known.needs(history));
+        if (history.fact(term.id()) == null) {
+            publish.accept(term, nowMillis);
+        }
+        if (isForced) {
+            restore.end();
+        }
+        return term.id();
+    }
+
+    private static void require(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            throw new IllegalStateException(refusal.get());
+        }
+    }
+
+    // ---- Reading
+
+    /** Why this node would now admit and remove nobody. */
+    public Optional<String> actRefusal() {
+        if (!isSteward()
+                && !(lags() && Objects.equals(author.id(), history.roll().steward()))) {
+            return Optional.of("only the steward can do that, and that is "
+                    + history.offices().present().steward());
+        }
+        return hindrance()
+                .or(() ->
+                        steward.isInOffice() ? Optional.empty() : Optional.of("this node has not opened its term yet"));
+    }
+
+    /** Why this node would now sign no term, as the steward or to be appointed. */
+    public Optional<String> termRefusal(boolean isForced) {
+        if (history.offices().roster() == null) {
+            return Optional.of("this node has no member list yet; connect it to a member");
+        } else if (isForced) {
+            return Optional.empty();
+        }
+        return hindrance()
+                .or(() -> history.offices().proposed().stream()
+                        .filter(term -> term.signer().equals(author.id()))
+                        .findAny()
+                        .map(term -> "its last term still waits for the witnesses' sign-offs"));
+    }
+
+    private Optional<String> hindrance() {
+        if (restore.isAlone()) {
+            return Optional.of("this node was restored, and no member has sent it what it has missed; wait for one");
+        }
+        return lags()
+                ? Optional.of("this node is still fetching what a newer term names; wait for that")
+                : Optional.empty();
+    }
+
+    /** Whether the ledgers go by an older term than the roll, for lack of payments or seals that the newer one names. */
+    public boolean lags() {
+        Terms known = history.roll().terms();
+        return !known.present().id().equals(history.offices().present().id())
+                || !known.members().equals(history.members());
+    }
+
+    /** Whether the present term names this node as the steward. */
+    public boolean isSteward() {
+        return history.offices().present().steward().equals(author.id());
     }
 
     /** The witnesses that have owed a testimony for 14 days. If they are a third or more, nothing becomes firm. */
@@ -167,55 +273,18 @@ public final class Office {
         return witnessChoice.owingSinceMillis(witness);
     }
 
-    /** For the owner, while the newest member list cannot reach the ledger. Only people can tell a lost head from an absent member. */
-    public Optional<String> listWarning() {
-        return !lacksHeads() || links.isReconciling()
-                ? Optional.empty()
-                : Optional.of("member list " + newest.list().number()
-                        + " names admissions or seals that no neighbour has sent, so this ledger follows an older list and can differ"
-                        + " from others; connect to a member that has them");
-    }
-
-    /** Who signs the next member list. While a handover waits for its heads, that is not the steward in force. */
-    public PeerId newestSteward() {
-        return newest.steward();
-    }
-
-    /** Those of the newest member list, which the next one changes. */
-    public List<PeerId> newestWitnesses() {
-        return newest.list().members().witnesses();
-    }
-
-    /** Whether the newest member list names statements that the node lacks, even if they may be on their way. */
-    public boolean lacksHeads() {
-        return !newest.missingHeads(archive).isEmpty();
-    }
-
-    /** Whether the list in force or the newest one names this node as the steward. */
-    public boolean isSteward() {
-        return steward.isInOffice() || newest.steward().equals(self);
-    }
-
-    /** Whether the node was restored, and has neither heard all its peers nor its owner's confirmation. */
+    /** Whether the node was restored, and still waits for any peer or for its {@link #unheardPeers}. */
     public boolean isRestoring() {
-        return !restore.isOver();
+        return restore.waits();
     }
 
-    /** The peers that a restored steward still waits for; none while it knows nobody. */
+    /** The members that a restored sole witness still waits for. */
     public List<PeerId> unheardPeers() {
         return restore.unheard();
     }
 
     /** Whether a restore keeps this node from its duties as the steward or a witness. */
     public boolean dutiesWait() {
-        return !maySign() && (isSteward() || history.members().witnesses().contains(self));
-    }
-
-    boolean maySign() {
-        return !isSilent.getAsBoolean() && !(waitsForPeers() && (isSteward() || restore.isAlone()));
-    }
-
-    private boolean waitsForPeers() {
-        return !restore.isOver() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
+        return restore.waits() && (isSteward() || history.members().witnesses().contains(author.id()));
     }
 }

@@ -1,72 +1,97 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * The peers that a restored node has not heard yet. It has heard one once it holds that peer's statements and follows a member list at
- * least as new. By an older list, the testimony of later witnesses would not count, and a steward could seal against it.
+ * What a restored node waits for. It acts in no office until one peer has sent all that it has, or it would act in each old term that it
+ * replays. A sole witness could undo a firm payment all alone, so it decides nothing until every listed member has done so.
  */
 final class Restore {
-    private static final long NOT_ANSWERED = Long.MAX_VALUE;
-    private static final String KNOWS_NOBODY = "knows_nobody";
+    private static final long AWAITED = Long.MAX_VALUE;
+    private static final long HEARD = 0;
+    private static final String ALONE = "knows_nobody";
+    private static final String NOT_ALONE = "has_heard";
 
-    /** The number of the list that each has answered with. */
-    private final Map<PeerId, Long> unheard;
+    private final PeerId self;
+    private final History history;
 
-    /** Has a row while the node waits for its first peer, whoever that is. */
+    /** Listed members without a row are awaited too. */
+    private final Map<PeerId, Long> peers;
+
     private final Map<String, Boolean> flags;
 
-    /** The lowest such number of any peer since the start. */
-    private long lowestAnswer = NOT_ANSWERED;
-
-    private boolean hasHeardSomebody;
-
-    Restore(Store store) {
-        this.unheard = store.summary("restore.unheard", Codec.PEER, Codec.LONG);
+    Restore(PeerId self, Store store, History history) {
+        this.self = self;
+        this.history = history;
+        this.peers = store.summary("restore.unheard", Codec.PEER, Codec.LONG);
         this.flags = store.summary("restore.flags", Codec.TEXT, Codec.FLAG);
     }
 
-    List<PeerId> unheard() {
-        return List.copyOf(unheard.keySet());
+    void begin() {
+        end();
+        flags.put(ALONE, true);
     }
 
-    boolean isOver() {
-        return unheard.isEmpty() && flags.isEmpty();
-    }
-
-    /** Whether the node has only its backup to go by. Its testimony could then contradict what it has forgotten, and would reach nobody. */
-    boolean isAlone() {
-        return !isOver() && !hasHeardSomebody;
-    }
-
-    /** That a backup knows no peer does not mean that there is none: it may be older than the first admission. */
-    void waitFor(List<PeerId> peers) {
-        peers.forEach(peer -> unheard.put(peer, NOT_ANSWERED));
-        if (unheard.isEmpty()) {
-            flags.put(KNOWS_NOBODY, true);
-        } else {
-            flags.remove(KNOWS_NOBODY);
+    void end() {
+        if (!peers.isEmpty() || !flags.isEmpty()) {
+            peers.clear();
+            flags.clear();
         }
     }
 
-    void answered(PeerId peer, long listNumber) {
-        unheard.replace(peer, listNumber);
-        lowestAnswer = Math.min(lowestAnswer, listNumber);
+    private boolean isOn() {
+        return (!peers.isEmpty() || !flags.isEmpty()) && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
     }
 
-    /** Returns whether that makes another peer heard. */
-    boolean follows(long listNumber) {
-        boolean wasAlone = isAlone();
-        hasHeardSomebody |= lowestAnswer <= listNumber;
-        return !isOver() && (unheard.values().removeIf(needed -> needed <= listNumber) || wasAlone != isAlone());
+    /** Whether the node has only its backup to go by. */
+    boolean isAlone() {
+        return isOn() && !flags.containsKey(NOT_ALONE);
     }
 
-    void confirm() {
-        unheard.clear();
-        flags.clear();
+    /** Whether the node may not testify, seal or sign off. */
+    boolean waits() {
+        return isAlone() || !unheard().isEmpty();
+    }
+
+    /** The members that a sole witness waits for. */
+    List<PeerId> unheard() {
+        return isOn() && history.members().witnesses().equals(List.of(self)) ? awaited() : List.of();
+    }
+
+    private List<PeerId> awaited() {
+        return Stream.concat(history.roll().listed().stream(), peers.keySet().stream())
+                .filter(peer -> !peer.equals(self) && peers.getOrDefault(peer, AWAITED) == AWAITED)
+                .distinct()
+                .toList();
+    }
+
+    /** A peer has sent all that it has. A steward goes on counting, since it may yet learn that it is the sole witness. */
+    void answered(PeerId peer) {
+        if (!isOn()) {
+            return;
+        }
+        flags.remove(ALONE);
+        flags.put(NOT_ALONE, true);
+        if (history.roll().isListed(peer) || peers.containsKey(peer)) {
+            peers.put(peer, HEARD);
+        }
+        if (!Objects.equals(self, history.roll().steward()) || awaited().isEmpty()) {
+            end();
+        }
+    }
+
+    /** The node is about to admit or remove a member, which changes nothing in the wait: a removed one may have passed a firm payment on. */
+    void keep(PeerId member) {
+        if (isOn()) {
+            peers.putIfAbsent(member, history.roll().isListed(member) ? AWAITED : HEARD);
+        }
     }
 }

@@ -4,8 +4,8 @@ package io.omerta.protocol.v3.node;
 public enum Role {
     /** Repeats, releases and top-ups. */
     PAYER,
-    /** Testimony. */
+    /** Testimony and sign-offs. */
     WITNESS,
-    /** Seals. */
+    /** Seals, openings, and the change of key after concurrent ones. */
     STEWARD
 }

@@ -3,32 +3,31 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Author;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Seals what is decided, admits members, and prepares member lists. It never changes the witnesses by itself. */
+/** Opens its term, seals what is decided, and settles the network key. It never changes members or witnesses by itself. */
 final class Steward implements Duty {
     static final long SEAL_PAUSE_MILLIS = Millis.DAY;
 
@@ -36,132 +35,140 @@ final class Steward implements Duty {
     private static final long AHEAD_MILLIS = Millis.DAY;
 
     private static final String LAST = "last seal";
+    private static final String LAST_OF_ACTS = "last seal of acts";
 
     private final Author author;
     private final History history;
     private final Archive archive;
-    private final BooleanSupplier maySign;
+    private final Restore restore;
     private final Map<String, Long> times;
-    private final Splits splits;
+    private boolean haveOfficesChanged = true;
+    private List<Hash> decidedActs = List.of();
     private final Queue<Slot> changed;
     private final Set<Slot> decided = new LinkedHashSet<>();
 
-    Steward(Author author, Store store, History history, Archive archive, Splits splits, BooleanSupplier maySign) {
+    Steward(Author author, Store store, History history, Archive archive, Restore restore) {
         this.author = author;
         this.history = history;
         this.archive = archive;
-        this.maySign = maySign;
+        this.restore = restore;
         this.times = store.summary("steward.times", Codec.TEXT, Codec.LONG);
-        this.splits = splits;
+
         this.changed = new ArrayDeque<>(history.slots().unsealed());
     }
 
+    /** Whether the present term is this node's, and it has opened it. */
     boolean isInOffice() {
-        return history.members().steward().equals(author.id());
+        return history.members().steward().equals(author.id()) && isNamed();
     }
 
-    Statement admission(PeerId member, long grantMicros, long nowMillis) {
-        return author.admission(head(false, nowMillis), member, grantMicros);
+    private boolean isNamed() {
+        return history.offices().present().steward().equals(author.id());
     }
 
-    Statement addition(PeerId member, long totalMicros, long nowMillis) {
-        return author.addition(head(false, nowMillis), member, totalMicros);
+    /** The act that the next witnessed one follows. */
+    @Nullable
+    Hash actsHead() {
+        return heads(true).stream().reduce((lower, higher) -> higher).orElse(null);
     }
 
-    /**
-     * The list that follows another. Testimony of former witnesses does not count, so all that they have decided is sealed first. A
-     * change of steward pins the heads of the former one.
-     */
-    LedgerList nextList(
-            LedgerList last,
-            PeerId steward,
-            List<PeerId> witnesses,
-            long grantMicros,
-            Consumer<Statement> publish,
-            long nowMillis) {
-        Members before = last.members();
-        if (grantMicros < before.grantMicros()) {
-            throw new IllegalArgumentException("the grant can only rise: it is " + before.grantMicros()
-                    + " micro-credits, and " + grantMicros + " were given");
-        }
-        if (!witnesses.equals(before.witnesses())) {
-            // A node that is only now appointed has taken no notes. Its seals count from this list on.
-            changed.addAll(history.slots().unsealed());
-            review(nowMillis);
+    Statement keyChange(long nowMillis) {
+        return author.keyChange(actsHead(), history.roll().newestKeyIds(), nowMillis, Known.openings(history));
+    }
+
+    /** The next witnesses would have to decide again what is not sealed. */
+    void sealAhead(Consumer<Statement> publish, long nowMillis) {
+        if (isInOffice() && !restore.waits()) {
+            review();
             seal(publish, nowMillis);
         }
-        Set<Hash> pinned = new LinkedHashSet<>(before.pinned());
-        if (!steward.equals(before.steward())) {
-            pinned.addAll(history.heads(before.steward()));
-        }
-        return new LedgerList(
-                new Members(steward, witnesses, grantMicros, List.copyOf(pinned)),
-                pinned.stream()
-                        .map(head -> history.fact(head) instanceof StewardAct act ? act.steward() : steward)
-                        .toList(),
-                history.heads(steward),
-                last.number() + 1);
     }
 
     @Override
     public void slotChanged(Slot slot) {
-        if (isInOffice()) {
+        if (isNamed()) {
             changed.add(slot);
         }
     }
 
     @Override
-    public long act(Consumer<Statement> publish, long nowMillis) {
-        if (!isInOffice()) {
-            changed.clear();
-            decided.clear();
-            splits.clear();
-            return Millis.NEVER;
-        }
-        review(nowMillis);
-        long nextMillis = splits.listen(nowMillis);
-        if ((decided.isEmpty() && !splits.hasQuiet())
-                || !maySign.getAsBoolean()
-                || !history.terms().has(Rule.SEAL)) {
-            return nextMillis;
-        }
-        long dueMillis = Millis.pauseEnd(times.get(LAST), SEAL_PAUSE_MILLIS, nowMillis);
-        if (nowMillis < dueMillis) {
-            return Math.min(dueMillis, nextMillis);
-        }
-        seal(publish, nowMillis);
-        return nextMillis;
+    public void officesChanged() {
+        haveOfficesChanged = true;
     }
 
-    private void review(long nowMillis) {
+    @Override
+    public long act(Consumer<Statement> publish, long nowMillis) {
+        if (!isNamed()) {
+            changed.clear();
+            decided.clear();
+            return Millis.NEVER;
+        } else if (restore.isAlone()) {
+            return Millis.NEVER;
+        } else if (haveOfficesChanged) {
+            keepOffice(publish, nowMillis);
+        }
+        review();
+        long dueMillis = Math.min(dueMillis(decided, LAST, nowMillis), dueMillis(decidedActs, LAST_OF_ACTS, nowMillis));
+        if (dueMillis == Millis.NEVER
+                || !isInOffice()
+                || restore.waits()
+                || !history.terms().has(Rule.SEAL)) {
+            return Millis.NEVER;
+        } else if (nowMillis < dueMillis) {
+            return dueMillis;
+        }
+        seal(publish, nowMillis);
+        return Millis.NEVER;
+    }
+
+    private long dueMillis(Collection<?> unsealed, String last, long nowMillis) {
+        return unsealed.isEmpty() ? Millis.NEVER : Millis.pauseEnd(times.get(last), SEAL_PAUSE_MILLIS, nowMillis);
+    }
+
+    private void keepOffice(Consumer<Statement> publish, long nowMillis) {
+        List<Term> handovers = history.offices().handovers();
+        if (!handovers.isEmpty() && Known.openings(history).isEmpty()) {
+            publish.accept(author.opening(handovers.getLast().id(), history.countedHeads(), Known.needs(history)));
+        }
+        if (history.roll().newestKeyIds().size() > 1
+                && history.roll().terms().members().steward().equals(author.id())) {
+            publish.accept(keyChange(nowMillis));
+        }
+    }
+
+    private void review() {
         Slots slots = history.slots();
         for (Slot slot : changed) {
             decided.remove(slot);
-            if (!slots.unsealed().contains(slot)) {
-                splits.forget(slot);
-            } else if (slots.decided(slot) != null) {
-                splits.forget(slot);
+            if (slots.unsealed().contains(slot) && (slots.decided(slot) != null || isSealableSplit(slot))) {
                 decided.add(slot);
-            } else if (history.members().witnesses().stream().allMatch(witness -> slots.hasTestified(witness, slot))) {
-                splits.note(
-                        slot,
-                        slots.candidates(slot).stream()
-                                .mapToInt(slots::testimonies)
-                                .sum(),
-                        nowMillis);
-            } else {
-                splits.forget(slot);
             }
         }
         changed.clear();
+        if (haveOfficesChanged) {
+            haveOfficesChanged = false;
+            decidedActs = history.unsealedActs().stream()
+                    .filter(history::isDecided)
+                    .map(Fact::id)
+                    .toList();
+        }
+    }
+
+    private boolean isSealableSplit(Slot slot) {
+        return !history.terms().has(Rule.SEAL_ONLY_DECIDED)
+                && history.members().witnesses().stream()
+                        .allMatch(witness -> history.slots().hasTestified(witness, slot));
     }
 
     private void seal(Consumer<Statement> publish, long nowMillis) {
-        List<Hash> winners = Stream.concat(decided.stream(), splits.quiet())
-                .map(slot -> requireNonNull(history.slots().winner(slot)).id())
+        List<Hash> winners = Stream.concat(
+                        decided.stream()
+                                .map(slot -> requireNonNull(history.slots().winner(slot))
+                                        .id()),
+                        decidedActs.stream())
                 .toList();
         if (!winners.isEmpty() && history.terms().has(Rule.SEAL)) {
-            times.put(LAST, nowMillis);
+            times.put(decided.isEmpty() ? LAST_OF_ACTS : LAST, nowMillis);
             for (boolean isAhead : List.of(false, true)) {
                 Batches.of(winners.stream()
                                 .filter(id -> isAhead(id, nowMillis) == isAhead)
@@ -181,13 +188,19 @@ final class Steward implements Duty {
      * branches count, like those after a restore, and a handover pins them all.
      */
     private @Nullable Hash head(boolean isAhead, long nowMillis) {
-        List<Hash> heads = history.heads(author.id()).stream()
-                .sorted(Comparator.comparingInt(archive::rank))
-                .toList();
+        List<Hash> heads = heads(false);
         if (heads.isEmpty()) {
             return null;
         }
         Hash head = heads.get(isAhead ? heads.size() - 1 : 0);
         return isAhead(head, nowMillis) == isAhead || (isAhead && heads.size() > 1) ? head : null;
+    }
+
+    /** Of one of the two chains, the lowest rank first. */
+    private List<Hash> heads(boolean areWitnessed) {
+        return history.heads(author.id()).stream()
+                .filter(head -> history.fact(head) instanceof StewardAct act && act.isWitnessed() == areWitnessed)
+                .sorted(Comparator.comparingInt(archive::rank))
+                .toList();
     }
 }

@@ -2,28 +2,36 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Testifies for the winner of each unsealed slot, and never twice in a slot. */
+/** Testifies for the winner of each unsealed slot, once in a term, and for its steward's acts. Signs off when the next term is proposed. */
 final class Witness implements Duty {
     /** A testimony is signed at once if the last one is this old. A busy network thus gets few, and a quiet one gets them fast. */
     static final long PAUSE_MILLIS = 10 * Millis.MINUTE;
@@ -35,16 +43,21 @@ final class Witness implements Duty {
 
     private final Author author;
     private final History history;
-    private final BooleanSupplier maySign;
+    private final Restore restore;
     private final Map<String, Long> times;
     private final Queue<Slot> changed;
     private final Set<Slot> owed = new LinkedHashSet<>();
     private boolean owesForCounted;
+    private boolean haveOfficesChanged = true;
 
-    Witness(Author author, Store store, History history, BooleanSupplier maySign) {
+    /** The name of the term in which it has acted last. */
+    private @Nullable Hash term;
+
+    Witness(Author author, Store store, History history, Restore restore) {
         this.author = author;
         this.history = history;
-        this.maySign = maySign;
+        this.restore = restore;
+        this.term = history.offices().present().name();
         this.times = store.summary("witness.times", Codec.TEXT, Codec.LONG);
         this.changed = new ArrayDeque<>(history.slots().unsealed());
     }
@@ -57,9 +70,14 @@ final class Witness implements Duty {
     }
 
     @Override
+    public void officesChanged() {
+        haveOfficesChanged = true;
+    }
+
+    @Override
     public long act(Consumer<Statement> publish, long nowMillis) {
-        if (!isInOffice()) {
-            // A list that names this node changes every unsealed slot.
+        if (!isInOffice() || hasSignedOff()) {
+            // A term that names this node changes every unsealed slot.
             changed.clear();
             clearOwed();
             return Millis.NEVER;
@@ -73,8 +91,16 @@ final class Witness implements Duty {
             }
         }
         changed.clear();
-        if (owed.isEmpty() || !maySign.getAsBoolean()) {
+        if ((owed.isEmpty() && !haveOfficesChanged) || restore.waits()) {
             return Millis.NEVER;
+        }
+        if (haveOfficesChanged) {
+            haveOfficesChanged = false;
+            serveOffice(publish);
+            // If that has signed anything, the node calls again.
+            if (haveOfficesChanged || owed.isEmpty()) {
+                return Millis.NEVER;
+            }
         }
         long allowedMillis =
                 Millis.pauseEnd(times.get(owesForCounted ? LAST_FOR_COUNTED : LAST), PAUSE_MILLIS, nowMillis);
@@ -85,10 +111,83 @@ final class Witness implements Duty {
         if (owesForCounted) {
             times.put(LAST_FOR_COUNTED, nowMillis);
         }
+        testifyInSlots(publish);
+        return Millis.NEVER;
+    }
+
+    /** Only a steward or an owner can cause any of this, so it neither waits for the pause nor starts one. */
+    private void serveOffice(Consumer<Statement> publish) {
+        Terms terms = history.offices();
+        Optional<Term> successor = terms.proposed().stream()
+                .max(Comparator.<Term>comparingInt(
+                                next -> terms.signOffsFor(next.id()).size())
+                        .thenComparing(Term::id));
+        if (successor.isPresent()) {
+            signOff(successor.get(), publish);
+            return;
+        }
+        if (!Objects.equals(term, terms.present().name())) {
+            term = terms.present().name();
+            testifyInSlots(publish);
+        }
+        if (history.members().steward().equals(terms.present().steward())) {
+            testify(
+                    history.unsealedActs().stream()
+                            .filter(act -> !hasTestified(act))
+                            .map(Fact::id)
+                            .toList(),
+                    publish);
+        }
+    }
+
+    private void signOff(Term successor, Consumer<Statement> publish) {
+        Slots slots = history.slots();
+        List<Hash> ids = Stream.<Fact>concat(
+                        slots.unsealed().stream().flatMap(slot -> slots.candidates(slot).stream()),
+                        history.unsealedActs().stream())
+                .filter(this::hasTestified)
+                .map(Fact::id)
+                .toList();
+        Fact.Needs needs = Known.needs(history);
+        // Half of a statement is left for what it needs.
+        List<List<Hash>> batches = ids.isEmpty() ? List.of(ids) : Batches.of(ids, Reader.IDS_MAX / 2);
+        List<Hash> before = List.of();
+        for (int i = 0; i < batches.size(); i++) {
+            Fact.Needs own = new Fact.Needs(
+                    Stream.concat(before.stream(), needs.offices().stream()).toList(), needs.money());
+            Statement batch = author.signOff(successor.id(), batches.get(i), i == batches.size() - 1, own);
+            publish.accept(batch);
+            before = List.of(batch.id());
+        }
+        // It has acted in the term with all that the wait could bring.
+        restore.end();
+    }
+
+    /** By the roll, since after a restore its own sign-off may come back before what that names. */
+    private boolean hasSignedOff() {
+        for (Terms.Signed signed :
+                history.roll().terms().signOffsIn(history.offices().present())) {
+            if (signed.witness().equals(author.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasTestified(Fact statement) {
+        return history.slots().hasTestified(author.id(), statement);
+    }
+
+    private void testifyInSlots(Consumer<Statement> publish) {
         List<Hash> winners = owed.stream().map(slot -> winner(slot).id()).toList();
         clearOwed();
-        Batches.of(winners).forEach(ids -> publish.accept(author.testimony(ids)));
-        return Millis.NEVER;
+        testify(winners, publish);
+    }
+
+    private void testify(List<Hash> ids, Consumer<Statement> publish) {
+        Batches.of(ids)
+                .forEach(batch -> publish.accept(
+                        author.testimony(history.offices().present().name(), batch)));
     }
 
     private void clearOwed() {
@@ -108,6 +207,7 @@ final class Witness implements Duty {
     private boolean isOwed(Slot slot) {
         Slots slots = history.slots();
         return slots.unsealed().contains(slot)
+                && slots.isFree(winner(slot))
                 && !(history.terms().has(Rule.TESTIFY_ONCE)
                         ? slots.hasTestified(author.id(), slot)
                         : slots.hasTestified(author.id(), winner(slot)));

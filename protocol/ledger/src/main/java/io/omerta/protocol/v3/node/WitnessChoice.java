@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.node;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
+import io.omerta.protocol.v3.ledger.Fact.SignOff;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.store.Codec;
@@ -84,6 +85,8 @@ public final class WitnessChoice {
     void taken(Fact fact, boolean isOld, long nowMillis) {
         if (fact instanceof Testimony testimony) {
             owingSinceMillis.remove(testimony.witness());
+        } else if (fact instanceof SignOff off) {
+            owingSinceMillis.remove(off.witness());
         } else if (fact instanceof Seal seal
                 && isOld
                 && seal.steward().equals(history.members().steward())) {
@@ -100,7 +103,7 @@ public final class WitnessChoice {
         }
     }
 
-    void listChanged() {
+    void termChanged() {
         owingSinceMillis.keySet().retainAll(history.members().witnesses());
     }
 }

@@ -1,6 +1,6 @@
 /**
  * An honest node. {@link io.omerta.protocol.v3.node.LedgerNode} is what a host builds and calls, with its three faces:
- * {@code Links} to peers, {@code Serving} for a provider's sessions, and {@code Office} for a steward or witness. The others are its parts:
+ * {@code Links} to peers, {@code Serving} for a provider's sessions, and {@code Office} for an owner's commands on members and offices. The others are its parts:
  *
  * <ul>
  *   <li>{@code Intake} and its {@code WaitingRoom} decide which statements reach the ledger.

@@ -1,15 +1,19 @@
 package io.omerta.protocol.v3.statement;
 
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.BOOL;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.HASH;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.SIGNATURE;
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.STRING;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.TIMESTAMP;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.UINT;
 
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.TypeDescriptor.ListOf;
+import io.omerta.protocol.wire.TypeDescriptor.OptionalOf;
 import io.omerta.protocol.wire.TypeDescriptor.StructOf;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,26 +21,101 @@ import java.util.List;
 /** The kinds of statement, with their encodings. */
 public enum Kind {
     /** Its time tells two equal payments apart, when a restored account signs the second in the slot of the first. */
-    PAYMENT(signed("Payment", List.of("before", "payee", "amount", "time"), HASH, PEER_ID, UINT, TIMESTAMP)),
+    PAYMENT(
+            signed("Payment", List.of("before", "payee", "amount", "time"), HASH, PEER_ID, UINT, TIMESTAMP),
+            signed(
+                    "RequestedPayment",
+                    List.of("before", "payee", "amount", "time", "request"),
+                    HASH,
+                    PEER_ID,
+                    UINT,
+                    TIMESTAMP,
+                    HASH)),
     LOCK(MoneyForms.SIGNED_LOCK),
     REPEAT(signed("Repeat", List.of("before", "entry"), HASH, HASH)),
     TOP_UP(signed("TopUp", List.of("before", "lock", "total"), HASH, HASH, UINT)),
     CLOSING(MoneyForms.CLOSING),
     RELEASE(signed("Release", List.of("lock", "total"), HASH, UINT)),
-    TESTIMONY(signed("Testimony", List.of("ids"), new ListOf(HASH))),
-    ADMISSION(signed("Admission", List.of("before", "member", "grant"), HASH, PEER_ID, UINT)),
+    /** That of the first term names none. */
+    TESTIMONY(
+            signed("Testimony", List.of("ids"), new ListOf(HASH)),
+            signed("TermTestimony", List.of("term", "ids"), HASH, new ListOf(HASH))),
+    /** The first form belongs to a member list. The second has no grant for a member that is never to get one. */
+    ADMISSION(
+            signed("Admission", List.of("before", "member", "grant"), HASH, PEER_ID, UINT),
+            signed(
+                    "WitnessedAdmission",
+                    List.of("before", "member", "grant", "offices"),
+                    HASH,
+                    PEER_ID,
+                    new OptionalOf(UINT),
+                    new ListOf(HASH))),
     SEAL(signed("Seal", List.of("before", "ids"), HASH, new ListOf(HASH))),
-    ADDITION(signed("Addition", List.of("before", "member", "total"), HASH, PEER_ID, UINT));
+    ADDITION(
+            signed("Addition", List.of("before", "member", "total"), HASH, PEER_ID, UINT),
+            signed(
+                    "WitnessedAddition",
+                    List.of("before", "member", "total", "offices"),
+                    HASH,
+                    PEER_ID,
+                    UINT,
+                    new ListOf(HASH))),
+    /** Its time tells it from one that a restored steward has forgotten, and which an admission has overridden. */
+    REMOVAL(signed(
+            "Removal",
+            List.of("before", "member", "expels", "signed_at", "offices"),
+            HASH,
+            PEER_ID,
+            BOOL,
+            TIMESTAMP,
+            new ListOf(HASH))),
+    KEY_CHANGE(signed(
+            "KeyChange",
+            List.of("before", "key", "replaced", "seed", "offices"),
+            HASH,
+            STRING,
+            new ListOf(STRING),
+            HASH,
+            new ListOf(HASH))),
+    MEMBER_LIST(MemberList.CODEC.type()),
+    /** Its first witness is its steward. */
+    TERM(signed(
+            "Term",
+            List.of("term", "witnesses", "forced", "key", "replaced", "expelled", "offices", "money"),
+            HASH,
+            new ListOf(PEER_ID),
+            BOOL,
+            new OptionalOf(STRING),
+            new ListOf(STRING),
+            new ListOf(PEER_ID),
+            new ListOf(HASH),
+            new ListOf(HASH))),
+    SIGN_OFF(signed(
+            "SignOff",
+            List.of("term", "ids", "whole", "offices", "money"),
+            HASH,
+            new ListOf(HASH),
+            BOOL,
+            new ListOf(HASH),
+            new ListOf(HASH))),
+    OPENING(signed(
+            "Opening",
+            List.of("term", "pinned", "offices", "money"),
+            HASH,
+            new ListOf(HASH),
+            new ListOf(HASH),
+            new ListOf(HASH))),
+    FOLLOW(signed("Follow", List.of("term", "chosen"), HASH, TIMESTAMP));
 
     @SuppressWarnings("ImmutableEnumChecker") // a form never changes
-    private final StructOf form;
+    private final List<StructOf> forms;
 
-    Kind(StructOf form) {
-        this.form = form;
+    Kind(StructOf... forms) {
+        this.forms = List.of(forms);
     }
 
-    StructOf form() {
-        return form;
+    List<StructOf> forms() {
+        return forms;
     }
 
     /** Puts the network and the signer before the fields of a kind, and the signature after them. */

@@ -6,6 +6,10 @@ import static io.omerta.protocol.wire.TypeDescriptor.Primitive.UINT;
 
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.RecordCodec;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberList;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -22,13 +26,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The ledger's part of a member list. The list has its steward and grant already; the rest travels in its {@link #extension}.
  *
- * @param pinnedSigners the former steward of each pinned head. No balance depends on them: they tell a newcomer whose seals come next.
- * @param heads of the steward's chain when the list was signed. A node that followed the list without them would empty all accounts.
+ * @param pinnedSigners the former steward of each pinned head.  Nothing depends on them.
+ * @param heads of the steward's chain when the list was signed. Nothing waits for them, since they may be lost.
  * @param number one more than that of the list before it
  */
 public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash> heads, long number) {
@@ -159,8 +162,28 @@ public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash>
                 .array());
     }
 
-    /** What a node must hold before its ledger follows this list. */
-    public List<Hash> names() {
-        return Stream.concat(members.pinned().stream(), heads.stream()).toList();
+    /** What a member list says to the nodes of a network, whoever has signed it. */
+    public static Fact.Roster roster(MemberList list, Network network, Hasher hasher) {
+        Members members = base(list.extension()).equals(network.baseId())
+                        && read(list.steward(), list.grantMicros(), list.extension())
+                                instanceof Parsed.Read<LedgerList> part
+                ? part.record().members()
+                : null;
+        return new Fact.Roster(
+                list.id(hasher),
+                origin(list.appointment(), hasher),
+                list.number(),
+                members == null ? new Members(list.steward(), List.of(), list.grantMicros(), List.of()) : members,
+                members != null,
+                list.members(),
+                list.withoutGrant(),
+                list.expelled(),
+                list.keyIds(),
+                list.handovers(hasher),
+                list.stewards());
+    }
+
+    public static Fact.Origin origin(Appointment appointment, Hasher hasher) {
+        return new Fact.Origin(appointment.id(hasher), appointment.steward(), appointment.keyId());
     }
 }

@@ -1,10 +1,10 @@
 package io.omerta.protocol.v3.statement;
 
-import static java.util.Objects.requireNonNull;
-
+import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Rule;
@@ -14,13 +14,13 @@ import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public final class Reader {
     /** Of one testimony or seal. */
     public static final int IDS_MAX = 1_024;
 
-    /** Room for the longest testimony or seal. */
+    /** Room for the longest testimony or seal. Only a member list may be longer. */
     public static final int STATEMENT_BYTES_MAX = 36 << 10;
 
     private static final HashDomain SIGNED = HashDomain.of("omerta.v3.statement");
@@ -41,9 +41,11 @@ public final class Reader {
     private final Hasher hasher;
     private final Verifier verifier;
     private final StatementReader sessions;
-    private final CanonicalDecoder decoder =
-            TypedCodec.decoderOf(Stream.of(Kind.values()).map(Kind::form).toList());
-    private final Map<Kind, TypedCodec> codecs = new EnumMap<>(Kind.class);
+    private final CanonicalDecoder decoder = TypedCodec.decoderOf(
+            Stream.of(Kind.values()).flatMap(kind -> kind.forms().stream()).toList());
+    private final List<Form> forms = new ArrayList<>();
+
+    private record Form(Kind kind, StructShape shape, TypedCodec codec) {}
 
     public Reader(Network network, Hasher hasher, Verifier verifier) {
         this.network = network;
@@ -51,7 +53,7 @@ public final class Reader {
         this.verifier = verifier;
         this.sessions = new StatementReader(hasher, verifier);
         for (Kind kind : Kind.values()) {
-            codecs.put(kind, new TypedCodec("statement", kind.form()));
+            kind.forms().forEach(form -> forms.add(new Form(kind, form.shape(), new TypedCodec("statement", form))));
         }
     }
 
@@ -66,7 +68,9 @@ public final class Reader {
     /** Checks the form, but no signature. Never throws: for anything else it names the reason and returns nothing. */
     public Optional<Statement> read(ByteString bytes, Consumer<Refusal> refused) {
         if (bytes.length() > STATEMENT_BYTES_MAX) {
-            return refuse(Refusal.OVERSIZED, refused);
+            return MemberList.CODEC.parse(bytes) instanceof Parsed.Read<MemberList> list
+                    ? read(MemberList.CODEC.toStruct(list.record()), refused)
+                    : refuse(Refusal.OVERSIZED, refused);
         }
         return decoder.decode(bytes) instanceof Decoded.Accepted accepted && accepted.value() instanceof Struct struct
                 ? read(struct, refused)
@@ -75,15 +79,18 @@ public final class Reader {
 
     /** The same for a lock or closing as a session has it. */
     public Optional<Statement> read(Struct struct, Consumer<Refusal> refused) {
-        for (Kind kind : Kind.values()) {
-            if (kind.form().shape().equals(struct.shape())
-                    && requireNonNull(codecs.get(kind)).check(struct) == null) {
-                if (isOversized(struct)) {
+        for (Form form : forms) {
+            if (form.shape().equals(struct.shape()) && form.codec().check(struct) == null) {
+                if (isOversized(form.kind(), struct)) {
                     return refuse(Refusal.OVERSIZED, refused);
+                } else if (struct.get("network") instanceof Hash id && !id.equals(network.id())) {
+                    return refuse(Refusal.FOREIGN, refused);
                 }
-                return struct.get("network") instanceof Hash id && !id.equals(network.id())
-                        ? refuse(Refusal.FOREIGN, refused)
-                        : Optional.of(new Statement(this, kind, struct));
+                try {
+                    return Optional.of(new Statement(this, form.kind(), struct));
+                } catch (IllegalArgumentException brokenList) {
+                    break;
+                }
             }
         }
         return refuse(Refusal.MALFORMED, refused);
@@ -104,10 +111,14 @@ public final class Reader {
                 network.ledger().has(Rule.NETWORK_BINDING) ? ValueList.of(network.id(), signer) : ValueList.of(signer));
     }
 
-    private static boolean isOversized(Struct struct) {
-        return struct.get("ids") instanceof ValueList ids
-                ? ids.size() > IDS_MAX
-                : struct.encodedBytes() > StatementReader.ENCODED_BYTES_MAX;
+    private static boolean isOversized(Kind kind, Struct struct) {
+        return switch (kind) {
+            case MEMBER_LIST -> false;
+            case LOCK, CLOSING -> struct.encodedBytes() > StatementReader.ENCODED_BYTES_MAX;
+            default ->
+                struct.encodedBytes() > STATEMENT_BYTES_MAX
+                        || (struct.get("ids") instanceof ValueList ids && ids.size() > IDS_MAX);
+        };
     }
 
     private static Optional<Statement> refuse(Refusal reason, Consumer<Refusal> refused) {
@@ -124,8 +135,8 @@ public final class Reader {
     }
 
     /** What is signed: the kind, and all fields before the signature. */
-    Hash signedHash(Kind kind, List<Value> fields) {
-        return hasher.hash(SIGNED, ValueList.of(new Text(kind.form().shape().name()), ValueList.of(fields)));
+    Hash signedHash(StructShape form, List<Value> fields) {
+        return hasher.hash(SIGNED, ValueList.of(new Text(form.name()), ValueList.of(fields)));
     }
 
     /** A closing and a release that agree have one id, so they are no rivals. */

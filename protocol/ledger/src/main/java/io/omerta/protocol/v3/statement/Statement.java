@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.statement;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.v3.ledger.Base;
@@ -10,21 +11,30 @@ import io.omerta.protocol.v3.ledger.Fact.Addition;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Follow;
+import io.omerta.protocol.v3.ledger.Fact.KeyChange;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.Fact.Opening;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Fact.Payment;
+import io.omerta.protocol.v3.ledger.Fact.Removal;
 import io.omerta.protocol.v3.ledger.Fact.Repeat;
+import io.omerta.protocol.v3.ledger.Fact.Roster;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
+import io.omerta.protocol.v3.ledger.Fact.SignOff;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.LinkedHashSet;
@@ -42,6 +52,7 @@ public final class Statement {
     private final Kind kind;
     private final Struct struct;
     private final @Nullable MoneyLock lock;
+    private final @Nullable MemberList list;
     private final Hash id;
     private final @Nullable Hash previous;
     private final List<Hash> names;
@@ -55,7 +66,9 @@ public final class Statement {
         this.kind = kind;
         this.struct = struct;
         this.lock = kind == Kind.LOCK ? reader.sessions().lock((Struct) struct.get(0)) : null;
+        this.list = kind == Kind.MEMBER_LIST ? MemberList.CODEC.fromStruct(struct) : null;
         this.id = switch (kind) {
+            case MEMBER_LIST -> list().id(reader.hasher());
             case LOCK -> lock().id();
             case CLOSING, RELEASE -> reader.outcomeId(hash("lock"), number("total"));
             default -> signedHash();
@@ -65,13 +78,16 @@ public final class Statement {
         this.previous = openLock() == null && before instanceof Hash hash && !hash.equals(reader.beginning(signer()))
                 ? hash
                 : null;
-        List<Hash> others =
-                switch (kind) {
-                    case REPEAT -> List.of(hash("entry"));
-                    case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
-                    case SEAL -> ids();
-                    case PAYMENT, LOCK, ADMISSION, ADDITION, TESTIMONY -> List.of();
-                };
+        List<Hash> others = switch (kind) {
+            case REPEAT -> List.of(hash("entry"));
+            case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
+            case SEAL -> ids();
+            case ADMISSION, ADDITION, REMOVAL, KEY_CHANGE -> all("offices", Hash.class);
+            case TERM, SIGN_OFF, OPENING ->
+                Stream.concat(Stream.of(hash("term")), all("offices", Hash.class).stream())
+                        .toList();
+            case PAYMENT, LOCK, TESTIMONY, MEMBER_LIST, FOLLOW -> List.of();
+        };
         this.names = Stream.concat(Stream.ofNullable(previous), others.stream()).toList();
     }
 
@@ -88,7 +104,7 @@ public final class Statement {
         return reader.network().id().equals(network.id());
     }
 
-    /** What a node must hold before it takes this statement. Testimony needs nothing. */
+    /** What a node must hold before it takes this statement. Testimony needs nothing, and a statement of office no money. */
     public List<Hash> names() {
         return names;
     }
@@ -118,6 +134,10 @@ public final class Statement {
         return lock;
     }
 
+    public MemberList list() {
+        return requireNonNull(list, "not a member list");
+    }
+
     /**
      * What the statement says, whoever has signed it; null if it breaks a rule.
      *
@@ -140,9 +160,11 @@ public final class Statement {
         if (isGenuine == null) {
             isGenuine = switch (kind) {
                 case LOCK -> reader.sessions().signedLock(struct).isPresent();
-                case CLOSING -> reader.sessions()
-                        .signedClaim(struct, held.apply(hash("lock")).lock())
-                        .isPresent();
+                case CLOSING ->
+                    reader.sessions()
+                            .signedClaim(struct, held.apply(hash("lock")).lock())
+                            .isPresent();
+                case MEMBER_LIST -> list().isGenuine(reader.hasher(), reader.verifier());
                 default -> reader.verifier().verify(signer(), signedHash(), (Signature) field("signature"));
             };
         }
@@ -160,36 +182,102 @@ public final class Statement {
             return isWellFormedLock() ? open.lock() : null;
         }
         return switch (kind) {
-            case PAYMENT -> new Payment(id, signer(), previous, peer("payee"), number("amount"));
-            case LOCK -> isWellFormedLock()
-                    ? new Lock(
-                            id,
-                            signer(),
-                            previous,
-                            lock().provider(),
-                            lock().amountMicros(),
-                            lock().serveUntilSeconds())
-                    : null;
-            case REPEAT -> held.apply(hash("entry")) instanceof Entry entry
-                    ? new Repeat(id, signer(), previous, entry)
-                    : null;
-            case TOP_UP -> ownLock(held) == null
-                    ? null
-                    : new TopUp(id, signer(), previous, hash("lock"), number("total"));
+            case PAYMENT ->
+                new Payment(id, signer(), previous, peer("payee"), number("amount"), (Hash) struct.get("request"));
+            case LOCK ->
+                isWellFormedLock()
+                        ? new Lock(
+                                id,
+                                signer(),
+                                previous,
+                                lock().provider(),
+                                lock().amountMicros(),
+                                lock().serveUntilSeconds())
+                        : null;
+            case REPEAT ->
+                held.apply(hash("entry")) instanceof Entry entry ? new Repeat(id, signer(), previous, entry) : null;
+            case TOP_UP ->
+                ownLock(held) == null ? null : new TopUp(id, signer(), previous, hash("lock"), number("total"));
             case CLOSING -> held.apply(hash("lock")) instanceof Lock of ? outcome(of) : null;
             case RELEASE -> {
                 Lock own = ownLock(held);
                 yield own == null ? null : outcome(own);
             }
-            case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids()) : null;
-            case ADMISSION -> new Admission(id, signer(), previous, peer("member"), number("grant"));
-            case ADDITION -> terms().base() == null
-                    ? null
-                    : new Addition(id, signer(), previous, peer("member"), number("total"));
-            case SEAL -> hasDistinctIds() && ids().stream().allMatch(named -> held.apply(named) instanceof Candidate)
-                    ? new Seal(id, signer(), previous, ids())
-                    : null;
+            case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids(), (Hash) struct.get("term")) : null;
+            case ADMISSION ->
+                new Admission(
+                        id,
+                        signer(),
+                        previous,
+                        peer("member"),
+                        field("grant") instanceof Value.Int grant ? grant.value() : 0,
+                        isWitnessed(),
+                        field("grant") instanceof Value.Absent,
+                        all("offices", Hash.class));
+            case REMOVAL -> new Removal(id, signer(), previous, peer("member"), flag("expels"));
+            case KEY_CHANGE -> new KeyChange(id, signer(), previous, requireNonNull(newKey()), hash("seed"));
+            case MEMBER_LIST -> LedgerList.roster(list(), reader.network(), reader.hasher());
+            case TERM ->
+                held.apply(hash("term")) instanceof Term || held.apply(hash("term")) instanceof Roster ? term() : null;
+            case SIGN_OFF ->
+                held.apply(hash("term")) instanceof Term
+                        ? new SignOff(
+                                id,
+                                signer(),
+                                hash("term"),
+                                ids().stream().distinct().toList(),
+                                flag("whole"),
+                                needs())
+                        : null;
+            case OPENING -> new Opening(id, signer(), hash("term"), all("pinned", Hash.class), needs());
+            case FOLLOW -> new Follow(id, signer(), hash("term"), ((Value.Timestamp) field("chosen")).millis());
+            case ADDITION ->
+                terms().base() == null
+                        ? null
+                        : new Addition(id, signer(), previous, peer("member"), number("total"), isWitnessed());
+            case SEAL ->
+                hasDistinctIds() && ids().stream().map(held).allMatch(Statement::takesTestimony)
+                        ? new Seal(id, signer(), previous, ids())
+                        : null;
         };
+    }
+
+    private static boolean takesTestimony(@Nullable Fact fact) {
+        return fact instanceof Candidate || (fact instanceof StewardAct act && act.isWitnessed());
+    }
+
+    private boolean isWitnessed() {
+        return struct.get("offices") != null;
+    }
+
+    private @Nullable Term term() {
+        List<PeerId> witnesses = all("witnesses", PeerId.class);
+        return witnesses.isEmpty()
+                        || witnesses.size() > Members.WITNESSES_MAX
+                        || new LinkedHashSet<>(witnesses).size() < witnesses.size()
+                ? null
+                : new Term(
+                        id,
+                        signer(),
+                        hash("term"),
+                        witnesses.getFirst(),
+                        witnesses,
+                        flag("forced"),
+                        newKey(),
+                        all("expelled", PeerId.class),
+                        needs());
+    }
+
+    private Fact.@Nullable NewKey newKey() {
+        return field("key") instanceof Text key
+                ? new Fact.NewKey(
+                        key.text(),
+                        all("replaced", Text.class).stream().map(Text::text).toList())
+                : null;
+    }
+
+    private Fact.Needs needs() {
+        return new Fact.Needs(names, all("money", Hash.class));
     }
 
     /** Protocol v2 may have returned a part of an open lock of the base, which then pays no more than the rest. */
@@ -216,7 +304,9 @@ public final class Statement {
                 ? before instanceof Entry entry
                         && entry.account().equals(signer())
                         && terms().openLock(previous) == null
-                : before instanceof StewardAct act && act.steward().equals(signer());
+                : before instanceof StewardAct act
+                        && act.steward().equals(signer())
+                        && act.isWitnessed() == isWitnessed();
     }
 
     /** The member list names the witnesses, so a lock has none of its own. Those that a lock of protocol v2 names mean nothing. */
@@ -236,15 +326,27 @@ public final class Statement {
     }
 
     private Hash signedHash() {
-        return reader.signedHash(kind, struct.values().subList(0, struct.size() - 1));
+        return reader.signedHash(struct.shape(), struct.values().subList(0, struct.size() - 1));
     }
 
     private PeerId signer() {
+        if (list != null) {
+            return list.signer();
+        }
         return lock == null ? peer("signer") : lock.account();
     }
 
     private List<Hash> ids() {
-        return ((ValueList) field("ids")).elements(Hash.class);
+        return all("ids", Hash.class);
+    }
+
+    /** None if this form has no such field. */
+    private <T extends Value> List<T> all(String name, Class<T> type) {
+        return struct.get(name) instanceof ValueList values ? values.elements(type) : List.of();
+    }
+
+    private boolean flag(String name) {
+        return ((Value.Bool) field(name)).value();
     }
 
     private Hash hash(String name) {

@@ -1,15 +1,23 @@
 package io.omerta.protocol.v3.store;
 
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A codec whose bytes follow the declaration of a type. The {@link Form} is worked out at the first use, which a simulation never makes. */
 final class DerivedCodec<T> implements Codec<T> {
     private final Class<?> type;
     private final boolean isList;
+    private final Supplier<Forms> forms;
     private volatile @Nullable Form form;
 
     DerivedCodec(Class<?> type, boolean isList) {
+        this(type, isList, () -> Forms.TODAY);
+    }
+
+    private DerivedCodec(Class<?> type, boolean isList, Supplier<Forms> forms) {
+        this.forms = forms;
         this.type = type;
         this.isList = isList;
     }
@@ -17,7 +25,7 @@ final class DerivedCodec<T> implements Codec<T> {
     private Form form() {
         Form known = form;
         if (known == null) {
-            known = isList ? Forms.listOf(Forms.of(type)) : Forms.of(type);
+            known = isList ? Forms.listOf(forms.get().of(type)) : forms.get().of(type);
             form = known;
         }
         return known;
@@ -25,7 +33,13 @@ final class DerivedCodec<T> implements Codec<T> {
 
     @Override
     public String shape() {
-        return Forms.shapeOf(type, isList);
+        return forms.get().shapeOf(type, isList);
+    }
+
+    @Override
+    public List<Codec<T>> earlier() {
+        Codec<T> earlier = new DerivedCodec<>(type, isList, () -> Forms.EARLIER);
+        return earlier.shape().equals(shape()) ? List.of() : List.of(earlier);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -49,16 +50,29 @@ final class Forms {
             (bytes, out) -> writeBytes(bytes.toByteArray(), out),
             in -> ByteString.ofOwned(take(in, in.getInt())));
 
-    private static final ClassValue<Layout> LAYOUTS = new ClassValue<>() {
+    static final Forms TODAY = new Forms(true);
+
+    /** Of release 0.5: without what is {@link Added}. */
+    static final Forms EARLIER = new Forms(false);
+
+    private final ClassValue<Layout> layouts = new ClassValue<>() {
         @Override
         protected Layout computeValue(Class<?> type) {
             return new Layout(type);
         }
     };
 
-    private Forms() {}
+    private final boolean hasAdded;
 
-    static Form of(Type declared) {
+    private Forms(boolean hasAdded) {
+        this.hasAdded = hasAdded;
+    }
+
+    private boolean has(AnnotatedElement part) {
+        return hasAdded || !part.isAnnotationPresent(Added.class);
+    }
+
+    Form of(Type declared) {
         if (!(declared instanceof Class<?> type)) {
             return listOf(of(elementOf(declared)));
         } else if (type == long.class || type == Long.class) {
@@ -100,12 +114,12 @@ final class Forms {
     }
 
     /** Names all that decides the bytes of a type. */
-    static String shapeOf(Class<?> type, boolean isList) {
+    String shapeOf(Class<?> type, boolean isList) {
         String shape = shapeOf(type, new LinkedHashSet<>());
         return isList ? "[" + shape + "]" : shape;
     }
 
-    private static String shapeOf(Type declared, Set<Class<?>> described) {
+    private String shapeOf(Type declared, Set<Class<?>> described) {
         if (!(declared instanceof Class<?> type)) {
             return "[" + shapeOf(elementOf(declared), described) + "]";
         } else if (Value.class.isAssignableFrom(type) || !described.add(type)) {
@@ -114,6 +128,7 @@ final class Forms {
             return constantsOf(type).stream().map(Enum::name).collect(Collectors.joining("|"));
         } else if (type.isRecord()) {
             return Stream.of(type.getRecordComponents())
+                    .filter(this::has)
                     .map(part -> part.getName() + ":" + shapeOf(part.getGenericType(), described))
                     .collect(Collectors.joining(",", type.getSimpleName() + "(", ")"));
         }
@@ -185,8 +200,24 @@ final class Forms {
         };
     }
 
+    /** Of a component that the bytes lack. */
+    private static Form absent(Class<?> type) {
+        return new Form() {
+            @Override
+            public void write(@Nullable Object item, Output out) {}
+
+            @Override
+            public @Nullable Object read(ByteBuffer in) {
+                if (type == boolean.class) {
+                    return false;
+                }
+                return type == List.class ? List.of() : null;
+            }
+        };
+    }
+
     /** A layout is looked up at each use, since a record may contain its own kind. */
-    private static Form records(List<Class<?>> cases) {
+    private Form records(List<Class<?>> cases) {
         return new Tagged() {
             @Override
             int tagOf(Object item) {
@@ -195,18 +226,18 @@ final class Forms {
 
             @Override
             void writeRest(int tag, Object item, Output out) {
-                LAYOUTS.get(item.getClass()).write(item, out);
+                layouts.get(item.getClass()).write(item, out);
             }
 
             @Override
             Object readRest(int tag, ByteBuffer in) {
-                return LAYOUTS.get(cases.get(tag - 1)).read(in);
+                return layouts.get(cases.get(tag - 1)).read(in);
             }
         };
     }
 
     /** How a record is taken apart and put together. */
-    private static final class Layout {
+    private final class Layout {
         private final Constructor<?> constructor;
         private final List<Method> accessors;
         private final List<Form> forms;
@@ -218,8 +249,8 @@ final class Forms {
             accessors = Stream.of(type.getRecordComponents())
                     .map(RecordComponent::getAccessor)
                     .toList();
-            forms = accessors.stream()
-                    .map(accessor -> of(accessor.getGenericReturnType()))
+            forms = Stream.of(type.getRecordComponents())
+                    .map(part -> has(part) ? of(part.getGenericType()) : absent(part.getType()))
                     .toList();
             try {
                 constructor = type.getDeclaredConstructor(
@@ -283,9 +314,10 @@ final class Forms {
                 .toList();
     }
 
-    private static List<Class<?>> casesOf(Class<?> type) {
+    private List<Class<?>> casesOf(Class<?> type) {
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses())
+                        .filter(this::has)
                         .flatMap(each -> casesOf(each).stream())
                         .distinct()
                         .sorted(Comparator.comparing(Class::getSimpleName))

@@ -14,8 +14,7 @@ class FirmPaymentsTest {
     @Test
     void anOverturnedSlotExcusesItsChainAndWhatThatHasFundedAndNothingElse() {
         Club club = new Club(1, LedgerTerms.STANDARD);
-        Member steward = club.found(4);
-        steward.signList(List.of(steward.id), Club.ids(club.members));
+        Member steward = club.found(4, 1);
         Member.Backup backup = steward.backup();
         Identity cheat = club.get(1).identity;
         Identity payee = club.get(2).identity;
@@ -31,7 +30,7 @@ class FirmPaymentsTest {
         steward.restore(backup);
         steward.tell(cheat.id, List.of(cheat.author.payment(null, cheat.id, 1, club.now()), funded));
 
-        Set<Hash> dependent = payments.dependentOn(Set.of(Slot.after(cheat.id, null)), steward.ledger());
+        Set<Hash> dependent = payments.dependentOn(Set.of(Slot.after(cheat.id, null)), Set.of(), steward.ledger());
         assertEquals(Set.of(first.id(), next.id(), funded.id()), dependent);
         assertEquals(
                 Set.of(first.id(), next.id(), funded.id(), unrelated.id()),

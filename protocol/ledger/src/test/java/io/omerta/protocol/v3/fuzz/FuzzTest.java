@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few histories; {@code omerta fuzz} runs more. */
 class FuzzTest {
-    private static final int HISTORIES = 12;
+    private static final int HISTORIES = 24;
 
     @Test
     void everyClaimHoldsAndItsHardCasesOccur() {
@@ -31,9 +31,26 @@ class FuzzTest {
                 Count.FIRM_PAYMENTS,
                 Count.DOUBLE_SPENDS,
                 Count.LIMITS_REACHED,
+                Count.TERMS,
+                Count.CHANGES_OF_STEWARD,
+                Count.REPEATED_PAYMENT_IDS,
                 Count.RENTALS_LOST)) {
-            assertTrue(counts.getOrDefault(what, 0L) >= HISTORIES, "too few " + what + ": " + counts);
+            assertTrue(counts.getOrDefault(what, 0L) >= HISTORIES / 2, "too few " + what + ": " + counts);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {15, 31, 47, 63, 79, 95, 111})
+    void eachAmbushFails(long seed) {
+        assertNull(Fuzzer.run(seed, List.of()).violation());
+    }
+
+    @Test
+    void testimonyOfAnAbandonedTermDoesNotSplitTheWitnessesOfAForcedOne() {
+        Fuzzer.Result result = Fuzzer.run(7_200_006, List.of());
+
+        assertNull(result.violation());
+        assertEquals(1, result.counts().get(Count.OWNERS_HAD_TO_AGREE));
     }
 
     @Test
@@ -41,72 +58,38 @@ class FuzzTest {
         assertEquals(Fuzzer.run(2, List.of()), Fuzzer.run(2, List.of()));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {20_270_506_774L, 20_270_506_828L})
-    void aHandoverIsRefusedOnceRestoresHaveTakenTheListsHead(long seed) {
-        Fuzzer.Result result = Fuzzer.run(seed, List.of());
-
-        assertNull(result.violation());
-        assertTrue(result.events().toString().contains("cannot hand over: this node lacks admissions or seals"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {9_100_118, 20_270_307_565L, 20_270_308_488L})
-    void aSlotOfWhichRestoresHaveTakenEveryCopyIsCountedApart(long seed) {
-        Fuzzer.Result result = Fuzzer.run(seed, List.of());
-
-        assertNull(result.violation());
-        assertTrue(result.counts().get(Count.OVERTURNED_BY_OVER_A_THIRD) > 0);
-    }
-
-    @Test
-    void aNewListBringsLedgersTogetherAfterEveryCopyOfAHeadWasLost() {
-        Fuzzer.Result result = Fuzzer.run(9_200_186, List.of());
-
-        assertNull(result.violation());
-        assertEquals(1, result.counts().get(Count.LISTS_WITH_A_LOST_HEAD));
-    }
-
-    @Test
-    void anAppointmentBringsLedgersTogetherAfterABackupHasBroughtBackALostList() {
-        Fuzzer.Result result = Fuzzer.run(20_270_108_852L, List.of());
-
-        assertNull(result.violation());
-        assertEquals(1, result.counts().get(Count.CONFLICTING_LISTS));
-    }
-
-    @Test
-    void aTopUpPaysAlthoughRestoresHaveTakenEveryCopyOfItsRelease() {
-        assertNull(Fuzzer.run(20_270_105_514L, List.of()).violation());
-    }
-
-    @Test
-    void aStewardThatIsRestoredToItsTimeAsWitnessMakesNoRivalFirm() {
-        Fuzzer.Result result = Fuzzer.run(20_270_104_930L, List.of());
-
-        assertNull(result.violation());
-        assertEquals(0, result.counts().getOrDefault(Count.OVERTURNED_BY_OVER_A_THIRD, 0L));
-    }
-
     /** Each search begins at a seed that has failed before, which only saves time. */
     @ParameterizedTest
     @CsvSource({
-        "REPEAT, 8, PLAIN_SUMS",
-        "TOP_UP, 14, PLAIN_SUMS",
+        "REPEAT, 4, PLAIN_SUMS",
+        "TOP_UP, 24, PLAIN_SUMS",
+        "PAY_ONCE, 0, PLAIN_SUMS",
         "TESTIMONY, 1, FIRM_PAYMENTS_STAY",
-        "TWO_THIRDS, 3, FIRM_PAYMENTS_STAY",
+        "TWO_THIRDS, 5, FIRM_PAYMENTS_STAY",
         "TESTIFY_ONCE, 5, FIRM_PAYMENTS_STAY",
-        "RELEASE_WHEN_DUE, 3, TIMELY_CLOSINGS_PAY",
-        "RESTORED_STEWARD_WAITS, 11, FIRM_PAYMENTS_STAY",
-        "LASTING_TESTIMONY, 3, FIRM_PAYMENTS_STAY",
-        "SEAL, 3, SEALED_PAYMENTS_STAY",
+        "RELEASE_WHEN_DUE, 5, TIMELY_CLOSINGS_PAY",
+        "RESTORED_STEWARD_WAITS, 63, FIRM_PAYMENTS_STAY",
+        "LASTING_TESTIMONY, 111, FIRM_PAYMENTS_STAY",
+        "SEAL, 1, SEALED_PAYMENTS_STAY",
         "PINNED_HEADS, 1, MONEY_CONSERVED",
-        "ALLOWANCE, 1, BOUNDED_LOSSES"
+        "ALLOWANCE, 1, BOUNDED_LOSSES",
+        "SIGN_OFF, 7, FIRM_PAYMENTS_STAY",
+        "SEAL_ONLY_DECIDED, 47, FIRM_PAYMENTS_STAY",
+        "OLD_QUORUM_RANKS, 15, FIRM_PAYMENTS_STAY",
+        "WITNESSED_ADMISSIONS, 7, FIRM_PAYMENTS_STAY",
+        "VOTE_NAMES_TERM, 31, FIRM_PAYMENTS_STAY",
+        "CARRY_OVER, 31, FIRM_PAYMENTS_STAY",
+        "PRESENT_QUORUM, 3, FIRM_PAYMENTS_STAY",
+        "FOLLOW, 7, MONEY_CONSERVED",
+        "SIGN_OFF_WAITS, 15, FIRM_PAYMENTS_STAY",
+        "FORCED_FIRST, 79, ORDERS_HOLD",
+        "REMOVAL_WINS, 95, ORDERS_HOLD"
     })
     void eachControlBreaksItsClaim(Control control, long firstSeed, Claim claim) {
-        for (long seed = firstSeed; seed < firstSeed + 200; seed += 2) {
+        for (long seed = firstSeed; seed < firstSeed + 400; seed += 4) {
             Violation violation = Fuzzer.run(seed, List.of(control)).violation();
             if (violation != null && violation.claim() == claim) {
+
                 return;
             }
         }

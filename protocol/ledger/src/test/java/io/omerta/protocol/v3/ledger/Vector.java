@@ -1,9 +1,5 @@
 package io.omerta.protocol.v3.ledger;
 
-import static java.util.Objects.requireNonNull;
-
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
@@ -15,16 +11,12 @@ import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A line of the reference model's vectors: a history, and its expected ledger and firm ledger. */
@@ -46,24 +38,21 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
         }
     }
 
-    static Vector parse(String line) throws IOException {
-        try (var parser = new JsonFactory().createParser(line)) {
-            parser.nextToken();
-            Json json = Json.read(parser);
-            Json list = json.get("members");
-            List<Fact> facts = json.get("statements").list(Vector::fact);
-            return new Vector(
-                    json.get("seed").number(),
-                    new LedgerTerms(json.get("fee").number(), List.of(), base(json.fields.get("base"))),
-                    new Members(
-                            list.get("steward").peer(),
-                            list.get("witnesses").list(Json::peer),
-                            list.get("max_grant").number(),
-                            list.get("pinned").list(Json::id)),
-                    facts,
-                    expected(json.get("ledger")),
-                    expected(json.get("firm")));
-        }
+    static Vector of(Json json) {
+        Json list = json.get("members");
+        List<Fact> facts = json.get("statements").list(Vector::fact);
+        return new Vector(
+                json.get("seed").number(),
+                new LedgerTerms(
+                        json.get("fee").number(), List.of(), base(json.fields().get("base"))),
+                new Members(
+                        list.get("steward").peer(),
+                        list.get("witnesses").list(Json::peer),
+                        list.get("max_grant").number(),
+                        list.get("pinned").list(Json::id)),
+                facts,
+                expected(json.get("ledger")),
+                expected(json.get("firm")));
     }
 
     static PeerId peer(String name) {
@@ -94,38 +83,44 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
                                         row.get("paid").number())));
     }
 
-    private static Expected expected(Json json) {
+    static Expected expected(Json json) {
         return new Expected(
                 json.get("balances").byPeer(Json::number),
                 json.get("heads").byPeer(Json::id),
                 json.get("counted").byPeer(Json::number),
-                new Audit(new BigInteger(json.get("grants").text), new BigInteger(json.get("locks_and_fees").text)));
+                new Audit(
+                        new BigInteger(json.get("grants").text()),
+                        new BigInteger(json.get("locks_and_fees").text())));
     }
 
-    private static Fact fact(Json json) {
+    static Fact fact(Json json) {
         Hash id = json.get("id").id();
-        return switch (json.get("type").text) {
-            case "admission" -> new Admission(
-                    id,
-                    json.get("steward").peer(),
-                    json.previous(),
-                    json.get("member").peer(),
-                    json.get("grant").number());
-            case "addition" -> new Fact.Addition(
-                    id,
-                    json.get("steward").peer(),
-                    json.previous(),
-                    json.get("member").peer(),
-                    json.get("total").number());
-            case "seal" -> new Seal(
-                    id,
-                    json.get("steward").peer(),
-                    json.previous(),
-                    json.get("ids").list(Json::id));
-            case "testimony" -> new Testimony(
-                    id, json.get("witness").peer(), json.get("ids").list(Json::id));
-            case "outcome" -> new Outcome(
-                    id, (Lock) entry(json.get("lock")), json.get("total").number());
+        return switch (json.get("type").text()) {
+            case "admission" ->
+                new Admission(
+                        id,
+                        json.get("steward").peer(),
+                        json.previous(),
+                        json.get("member").peer(),
+                        json.get("grant").number());
+            case "addition" ->
+                new Fact.Addition(
+                        id,
+                        json.get("steward").peer(),
+                        json.previous(),
+                        json.get("member").peer(),
+                        json.get("total").number());
+            case "seal" ->
+                new Seal(
+                        id,
+                        json.get("steward").peer(),
+                        json.previous(),
+                        json.get("ids").list(Json::id));
+            case "testimony" ->
+                new Testimony(id, json.get("witness").peer(), json.get("ids").list(Json::id));
+            case "outcome" ->
+                new Outcome(
+                        id, (Lock) entry(json.get("lock")), json.get("total").number());
             default -> entry(json);
         };
     }
@@ -134,62 +129,18 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
         Hash id = json.get("id").id();
         PeerId account = json.get("account").peer();
         long amount = json.get("amount").number();
-        return switch (json.get("kind").text) {
-            case "pay" -> new Payment(
-                    id, account, json.previous(), json.get("payee").peer(), amount);
-            case "lock" -> new Lock(
-                    id, account, json.previous(), json.get("payee").peer(), amount, 0);
+        return switch (json.get("kind").text()) {
+            case "pay" ->
+                new Payment(id, account, json.previous(), json.get("payee").peer(), amount, request(json));
+            case "lock" ->
+                new Lock(id, account, json.previous(), json.get("payee").peer(), amount, 0);
             case "repeat" -> new Repeat(id, account, json.previous(), entry(json.get("repeats")));
             default -> new TopUp(id, account, json.previous(), json.get("lock").id(), amount);
         };
     }
 
-    /** A value of JSON. The elements of an array are fields that are named by their index. */
-    private record Json(String text, Map<String, Json> fields) {
-        static Json read(JsonParser parser) throws IOException {
-            Json json = new Json(parser.getText(), new LinkedHashMap<>());
-            boolean isObject = parser.isExpectedStartObjectToken();
-            if (parser.currentToken().isStructStart()) {
-                while (!parser.nextToken().isStructEnd()) {
-                    String name = isObject ? parser.getText() : String.valueOf(json.fields.size());
-                    if (isObject) {
-                        parser.nextToken();
-                    }
-                    json.fields.put(name, read(parser));
-                }
-            }
-            return json;
-        }
-
-        Json get(String name) {
-            return requireNonNull(fields.get(name), name);
-        }
-
-        long number() {
-            return Long.parseLong(text);
-        }
-
-        PeerId peer() {
-            return Vector.peer(text);
-        }
-
-        Hash id() {
-            return Hash.of(Arrays.copyOf(HexFormat.of().parseHex(text), 32));
-        }
-
-        @Nullable
-        Hash previous() {
-            return get("prev").text.equals("null") ? null : get("prev").id();
-        }
-
-        <T> List<T> list(Function<Json, T> element) {
-            return fields.values().stream().map(element).toList();
-        }
-
-        <T> Map<PeerId, T> byPeer(Function<Json, T> value) {
-            Map<PeerId, T> map = new TreeMap<>();
-            fields.forEach((name, json) -> map.put(Vector.peer(name), value.apply(json)));
-            return map;
-        }
+    private static @Nullable Hash request(Json payment) {
+        Json request = payment.fields().get("request");
+        return request == null || request.text().isEmpty() ? null : request.id();
     }
 }

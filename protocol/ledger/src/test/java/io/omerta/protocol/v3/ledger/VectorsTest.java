@@ -7,20 +7,11 @@ import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the ledgers with those of the reference model. {@code -Domerta.v3.vectors=FILE} reads more lines, gzipped. */
@@ -32,17 +23,7 @@ class VectorsTest {
 
     private static List<Vector> read(String resource, String file, int least) {
         List<Vector> vectors = new ArrayList<>();
-        try (InputStream in = file == null
-                        ? VectorsTest.class.getResourceAsStream(resource)
-                        : Files.newInputStream(Path.of(file));
-                var lines =
-                        new BufferedReader(new InputStreamReader(new GZIPInputStream(in), StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                vectors.add(Vector.parse(line));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Json.forEachLine(resource, file, line -> vectors.add(Vector.of(line)));
         assertTrue(vectors.size() >= least, "only " + vectors.size() + " vectors");
         return vectors;
     }
@@ -82,7 +63,7 @@ class VectorsTest {
                 for (int i = 0; i < facts.size(); i++) {
                     history.add(facts.get(i));
                     if (i == lastListAt || (i < lastListAt && random.nextInt(6) == 0)) {
-                        history.follow(i == lastListAt ? vector.members() : drawList(vector, random));
+                        history.assume(i == lastListAt ? vector.members() : drawList(vector, random));
                     }
                     if (random.nextInt(10) == 0) {
                         store = store.copy();

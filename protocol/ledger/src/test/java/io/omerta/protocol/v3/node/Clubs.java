@@ -3,13 +3,14 @@ package io.omerta.protocol.v3.node;
 import io.omerta.protocol.v3.fuzz.Club;
 import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Clubs that are ready for a test, and what tests ask of their members. */
 final class Clubs {
@@ -25,9 +26,7 @@ final class Clubs {
 
     static Club unlinked(long seed, LedgerTerms terms, int size, int witnesses) {
         Club club = new Club(seed, terms);
-        Member steward = club.found(size);
-        steward.signList(Club.ids(club.members.subList(0, witnesses)), Club.ids(club.members));
-        club.members.forEach(member -> member.hear(steward.roll()));
+        club.found(size, witnesses);
         return club;
     }
 
@@ -35,15 +34,27 @@ final class Clubs {
     static Identity funded(Club club, boolean isListed) {
         Identity identity = club.identity();
         Member steward = club.get(0);
-        steward.call(node -> node.office().admit(identity.id, Club.GRANT, steward.now()));
         if (isListed) {
-            steward.signList(
-                    steward.roll().list().members().witnesses(),
-                    Stream.concat(steward.roll().listed().stream(), Stream.of(identity.id))
-                            .toList());
+            steward.admit(identity.id);
+        } else {
+            steward.submit(steward.identity.author.firstAdmission(moneyHead(steward), identity.id, Club.GRANT));
         }
         club.run(Club.MINUTE);
         return identity;
+    }
+
+    /** The end of a steward's chain of seals and first admissions. */
+    static Hash moneyHead(Member steward) {
+        return steward.history().heads(steward.id).stream()
+                .filter(head -> steward.history().fact(head) instanceof StewardAct act && !act.isWitnessed())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static Statement list(Member member) {
+        return member.node()
+                .archive()
+                .statement(member.history().offices().path().getFirst().id());
     }
 
     static long refused(Member member, Refusal reason) {

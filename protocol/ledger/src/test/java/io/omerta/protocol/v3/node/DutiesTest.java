@@ -13,6 +13,7 @@ import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Kind;
@@ -130,14 +131,14 @@ class DutiesTest {
         assertEquals(2, Clubs.count(payee, Kind.SEAL));
         assertFalse(payee.slots().unsealed().isEmpty());
 
-        steward.signList(List.of(steward.id), steward.roll().listed());
+        steward.propose(List.of(steward.id), false);
         club.run(Millis.SECOND);
 
         assertEquals(Set.of(), payee.slots().unsealed());
     }
 
     @Test
-    void aSlotThatSplitsTheWitnessesIsSealedAfterThreeQuietDays() {
+    void aSlotThatSplitsTheWitnessesWaitsUntilTheOwnerForcesATerm() {
         Identity cheat = Clubs.funded(club, true);
         club.members.forEach(club::isolate);
         for (int i = 0; i < 4; i++) {
@@ -145,15 +146,22 @@ class DutiesTest {
         }
         club.linkAll(club.members);
 
-        club.run(3 * Millis.DAY + 9 * Millis.MINUTE);
+        club.run(60 * Millis.DAY);
+        steward.propose(List.of(steward.id, payer.id, payee.id, club.get(1).id), false);
+        club.run(Millis.DAY);
         assertNull(payee.firm().head(cheat.id));
-        club.run(2 * Millis.MINUTE);
+        assertEquals(
+                List.of(new Obstacle(Obstacle.Kind.SPLIT, List.of())),
+                List.copyOf(Obstacle.all(payee.history()).values()));
+
+        steward.propose(steward.term().witnesses(), true);
+        club.run(2 * Millis.SECOND);
 
         assertNotNull(payee.firm().head(cheat.id));
     }
 
     @Test
-    void aStewardThatWasAwayListensBeforeItSealsASplit() {
+    void aStewardThatWasAwayWithASplitSealsTheQuorumThatItHasMissed() {
         Identity cheat = Clubs.funded(club, true);
         club.members.forEach(club::isolate);
         List<Statement> rivals = IntStream.of(1, 2)
@@ -168,7 +176,7 @@ class DutiesTest {
         club.isolate(steward);
         // The tie would go to the first rival, but a witness of that one completes a quorum for the second.
         Hash second = rivals.get(1).id();
-        club.get(2).submit(club.get(2).identity.author.testimony(List.of(second)));
+        club.get(2).submit(club.get(2).identity.author.testimony(null, List.of(second)));
         club.run(4 * Millis.DAY);
         assertTrue(payee.firm().counts(second));
 
@@ -180,83 +188,12 @@ class DutiesTest {
     }
 
     @Test
-    void aRestoredStewardSignsNothingUntilItsPeersHaveAnsweredOrItsOwnerConfirms() {
-        steward.restore(steward.backup());
-        club.members.subList(1, 5).forEach(member -> club.link(steward, member));
-        payer.pay(payee, 1);
-        club.run(2 * Millis.DAY);
-
-        assertEquals(List.of(payee.id), steward.node().office().unheardPeers());
-        assertEquals(List.of(3L, 0L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
-        assertThrows(
-                IllegalStateException.class,
-                () -> steward.signList(List.of(steward.id), steward.roll().listed()));
-
-        steward.run(node -> node.office().confirmRestore(club.now()));
-
-        assertEquals(List.of(4L, 1L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
-    }
-
-    @Test
-    void aRestoredWitnessTestifiesOnlyOnceAPeerHasShownItWhatItHadForgotten() {
-        Member witness = club.get(1);
-        Member.Backup backup = witness.backup();
-        witness.pay(payee, 7);
-        club.run(Club.HOUR);
-        witness.restore(backup);
-        long before = Clubs.count(witness, Kind.TESTIMONY);
-
-        Hash second = witness.pay(payee, 8);
-        club.run(Club.HOUR);
-        assertEquals(before, Clubs.count(witness, Kind.TESTIMONY));
-
-        // The repeat needs its testimony, although most peers have still not answered.
-        club.isolate(club.get(2));
-        club.link(witness, steward);
-        club.run(Club.HOUR);
-        assertEquals(8, steward.firm().paidMicros(second));
-        assertEquals(Map.of(), steward.slots().doubleTestimonies());
-        assertFalse(witness.node().office().unheardPeers().isEmpty());
-    }
-
-    @Test
-    void aRestoredStewardWaitsForItsPeersMemberListAndSoSealsNoRivalOfAFirmPayment() {
-        Identity cheat = Clubs.funded(club, true);
-        steward.signList(List.of(steward.id), steward.roll().listed());
-        Member.Backup backup = steward.backup();
-        steward.signList(Club.ids(club.members.subList(0, 4)), steward.roll().listed());
-        club.run(Club.HOUR);
-        club.isolate(steward);
-        List<Statement> rivals = IntStream.of(1, 2)
-                .mapToObj(amount -> cheat.author.payment(null, payee.id, amount, club.now()))
-                .sorted(Comparator.comparing(Statement::id).reversed())
-                .toList();
-        for (Statement rival : rivals) {
-            payee.tell(cheat.id, List.of(rival));
-            club.run(Club.HOUR);
-        }
-        assertTrue(payee.firm().counts(rivals.get(0).id()));
-        Club.Roll newest = payee.roll();
-        steward.restore(backup);
-        // The hosts gossip the old list, while their nodes follow the new one.
-        club.members.forEach(member -> member.gossipInstead(backup.roll()));
-        club.linkAll(club.members);
-        club.run(Millis.MINUTE);
-        assertEquals(5, steward.node().office().unheardPeers().size());
-
-        steward.hear(newest);
-        club.run(Club.HOUR);
-
-        assertEquals(List.of(), steward.node().office().unheardPeers());
-        assertEquals(Set.of(), payee.slots().unsealed());
-        assertTrue(payee.firm().counts(rivals.get(0).id()));
-    }
-
-    @Test
     void anAppointedStewardKeepsTheGrantsAndTheFormerOneCreatesNoMore() {
         club.isolate(steward);
-        payer.signList(List.of(payer.id), steward.roll().listed());
-        steward.call(node -> node.office().admit(club.identity().id, 5, club.now()));
+        Hash term = payer.appoint(List.of(payer.id), false);
+        club.members.stream().filter(member -> !member.equals(payer)).forEach(member -> member.follow(term));
+        club.run(Millis.MINUTE);
+        steward.admit(club.identity().id);
 
         club.linkAll(club.members);
         club.run(Millis.MINUTE);
@@ -269,30 +206,32 @@ class DutiesTest {
     }
 
     @Test
-    void aNodeIsAppointedOnlyOnceItHoldsWhatTheLastListNames() {
-        club.isolate(payer);
-        Identity late = Clubs.funded(club, true);
-        payer.hear(steward.roll());
-        club.isolate(steward);
+    void onlyTheStewardAdmitsRemovesAndProposesAndAGrantNeverFalls() {
+        assertThrows(IllegalStateException.class, () -> payer.admit(payee.id));
+        assertThrows(IllegalStateException.class, () -> payer.remove(payee.id, false));
+        assertThrows(IllegalStateException.class, () -> payer.propose(List.of(payer.id), true));
 
-        assertThrows(
-                IllegalStateException.class,
-                () -> payer.signList(List.of(payer.id), steward.roll().listed()));
-
-        club.meet(payer, payee);
-        payer.signList(List.of(payer.id), steward.roll().listed());
-        assertEquals(Club.GRANT, payer.ledger().balanceMicros(late.id));
+        steward.run(node -> node.office().admit(List.of(payee.id), Club.GRANT - 1, club.now()));
+        club.run(Millis.MINUTE);
+        assertEquals(Club.GRANT, payee.firm().balanceMicros(payee.id));
     }
 
     @Test
-    void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
-        assertThrows(IllegalStateException.class, () -> payer.node().office().admit(payee.id, 1, club.now()));
-        assertThrows(
-                IllegalStateException.class,
-                () -> payer.node().office().nextList(List.of(payee.id), Club.GRANT, club.now()));
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> steward.node().office().nextList(List.of(steward.id), Club.GRANT - 1, club.now()));
+    void anIdThatIsPaidAgainAfterARestoreCostsOnlyFees() {
+        Hash invoice = Hash.ofWords(7, 0, 0, 0);
+        Member.Backup backup = payer.backup();
+        Hash first = payer.call(node -> node.pay(payee.id, 7, invoice, club.now()));
+        club.run(Club.HOUR);
+        payer.restore(backup);
+        Hash second = payer.call(node -> node.pay(payee.id, 7, invoice, club.now()));
+        club.get(3).call(node -> node.pay(payee.id, 100, invoice, club.now()));
+        club.linkAll(club.members);
+        club.run(Club.HOUR);
+
+        assertEquals(Club.GRANT + 107, steward.firm().balanceMicros(payee.id), "another account's ids are its own");
+        assertEquals(Club.GRANT - 7 - 2 * Club.FEE, steward.firm().balanceMicros(payer.id));
+        assertEquals(first, payer.ledger().paymentFor(payer.id, invoice));
+        assertEquals(0, payer.firm().paidMicros(second));
     }
 
     @Test
@@ -302,8 +241,8 @@ class DutiesTest {
         club.isolate(club.get(3));
         Statement one = cheat.author.payment(null, payee.id, 1, club.now());
         Statement other = cheat.author.payment(null, payee.id, 2, club.now());
-        Statement forOne = liar.testimony(List.of(one.id()));
-        Statement forOther = liar.testimony(List.of(other.id()));
+        Statement forOne = liar.testimony(null, List.of(one.id()));
+        Statement forOther = liar.testimony(null, List.of(other.id()));
 
         payee.tell(cheat.id, List.of(one, other, forOne, forOther));
         club.run(Millis.MINUTE);
@@ -370,7 +309,7 @@ class DutiesTest {
         Club moved = new Club(1, LedgerTerms.STANDARD.on(base));
         Identity identity = moved.identity();
         Member founder = moved.join(identity, identity.id);
-        founder.signList(List.of(founder.id), List.of(founder.id));
+        founder.submit(identity.firstList(List.of(), List.of(founder.id)));
         Statement ahead = identity.author.payment(null, founder.id, 1, moved.now() + 9_000 * Millis.DAY);
         founder.call(node -> node.submit(ahead.struct(), founder.now()));
         moved.run(2 * Millis.DAY);

@@ -11,6 +11,8 @@ import io.omerta.protocol.v3.fuzz.Club;
 import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.fuzz.PlainSums;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -203,11 +205,13 @@ class ExchangeTest {
     }
 
     @Test
-    void testimonyThatANewListMakesCountSpreadsWithoutAnotherStatement() {
+    void testimonyThatANewTermMakesCountSpreadsWithoutAnotherStatement() {
         Club club = Clubs.of(2, 1);
         Member steward = club.get(0);
         Identity witness = Clubs.funded(club, true);
-        Statement testimony = witness.author.testimony(List.of(Hash.ofWords(1, 2, 3, 4)));
+        Statement term = steward.identity.author.term(
+                steward.term().id(), List.of(steward.id, witness.id), false, null, List.of(), Fact.Needs.NONE);
+        Statement testimony = witness.author.testimony(term.id(), List.of(Hash.ofWords(1, 2, 3, 4)));
         club.isolate(steward);
         club.get(1).tell(witness.id, List.of(testimony));
         club.get(1).dropOutsiders();
@@ -215,7 +219,7 @@ class ExchangeTest {
         club.run(2 * Millis.DAY);
         assertFalse(steward.holds(testimony.id()));
 
-        steward.signList(List.of(steward.id, witness.id), steward.roll().listed());
+        steward.submit(term);
         club.run(2 * Millis.DAY);
 
         assertTrue(steward.holds(testimony.id()));
@@ -306,7 +310,7 @@ class ExchangeTest {
     }
 
     private static void answer(Member node, PeerId from, List<Message.Description> descriptions) {
-        Message.Answer answer = new Message.Answer(lastAsk(node).number(), 0, List.of(), descriptions, 0);
+        Message.Answer answer = new Message.Answer(lastAsk(node).number(), 0, List.of(), descriptions);
         node.tell(from, new Message(new Place(0, from, 0), false, answer));
     }
 
@@ -327,9 +331,13 @@ class ExchangeTest {
         club.run(2 * Millis.DAY);
         Member old = club.get(1);
         assertEquals(Set.of(), old.slots().unsealed());
-        assertEquals(2, old.node().history().heads(club.get(0).id).size());
+        assertEquals(
+                2,
+                old.history().heads(club.get(0).id).stream()
+                        .filter(head -> old.history().fact(head) instanceof Seal)
+                        .count());
         Member newcomer = club.join(club.identity(), club.get(0).id);
-        newcomer.hear(old.roll());
+        newcomer.submit(Clubs.list(old));
         List<Statement> inOrderOfFetching = new ArrayList<>();
         old.node().archive().forEach(inOrderOfFetching::add);
         inOrderOfFetching.sort(
@@ -410,13 +418,19 @@ class ExchangeTest {
                 .toList();
         club.get(0).tell(Clubs.funded(club, true).id, unfunded);
         Member newcomer = club.join(club.identity(), club.get(0).id);
-        Club.Roll roll = club.get(1).roll();
-        newcomer.hear(new Club.Roll(roll.number(), roll.list(), Set.of()));
+        club.get(0).remove(club.get(1).id, false);
+        club.run(Millis.MINUTE);
+        newcomer.run(node -> node.links()
+                .receive(
+                        club.get(0).id,
+                        Memberships.statementsOf(
+                                club.get(0).node().memberships().notice()),
+                        club.now()));
         club.link(newcomer, club.get(1));
         club.run(Millis.MINUTE);
         assertEquals(Intake.UNLISTED_DAILY_MAX, Clubs.count(newcomer, Kind.PAYMENT));
 
-        newcomer.hear(new Club.Roll(roll.number() + 1, roll.list(), roll.listed()));
+        club.get(0).admit(club.get(1).id);
         club.run(5 * Millis.SECOND);
 
         assertEquals(200, Clubs.count(newcomer, Kind.PAYMENT));

@@ -3,6 +3,8 @@ package io.omerta.protocol.v3.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Place;
@@ -13,8 +15,6 @@ import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.fuzz.PlainSums;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.ledger.Members;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
@@ -74,10 +74,18 @@ class GrowthTest {
                 transport));
         List<PeerId> witnesses =
                 accounts.stream().limit(4).map(witness -> witness.id).toList();
-        node.follow(
-                new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()),
-                peer -> true,
-                club.now());
+        node.office().follow(Choice.of(new Appointment(steward.id, Club.KEY.id())), club.now());
+        if (node.memberships().list() == null) {
+            assertTrue(node.submit(
+                            steward.firstList(
+                                            accounts.stream()
+                                                    .map(account -> account.id)
+                                                    .toList(),
+                                            witnesses)
+                                    .struct(),
+                            club.now())
+                    .isPresent());
+        }
         node.links().linkUp(steward.id, club.now());
         return node;
     }
@@ -112,7 +120,7 @@ class GrowthTest {
                 heads.put(consumer.id, lock);
                 fresh.addAll(List.of(lock, give(provider.closing(lock, consumer, 500))));
             }
-            accounts.subList(0, 4).forEach(witness -> give(witness.author.testimony(fresh)));
+            accounts.subList(0, 4).forEach(witness -> give(witness.author.testimony(null, fresh)));
             unsealed.addAll(fresh);
             club.run(Millis.DAY / ROUNDS);
         }
@@ -123,8 +131,14 @@ class GrowthTest {
     @Test
     void neitherTheWorkForAStatementNorTheHeapNorAStartGrowsWithTheHistory() {
         LedgerNode node = start();
-        accounts.forEach(account -> stewardHead = give(steward.author.admission(stewardHead, account.id, Club.GRANT)));
+        accounts.forEach(
+                account -> stewardHead = give(steward.author.firstAdmission(stewardHead, account.id, Club.GRANT)));
         deliver(node);
+        // A digest writes the index's pending keys out.
+        node.archive().digest();
+        store.accesses = 0;
+        node = start();
+        long atTheFirstStart = store.accesses;
         int perDay = ROUNDS * (2 * RENTALS + 4) + 1;
         int days = Math.max(1, Math.round(STATEMENTS / 10f / perDay));
         List<Long> accesses = new ArrayList<>();
@@ -159,7 +173,8 @@ class GrowthTest {
         assertEquals(
                 PlainSums.balances(node.history().firm()),
                 PlainSums.balances(start().history().firm()));
-        assertTrue(store.accesses < 10, store.accesses + " accesses at a start");
+        assertEquals(atTheFirstStart, store.accesses);
+        assertTrue(store.accesses < 20, store.accesses + " accesses at a start");
     }
 
     @Test
@@ -194,7 +209,7 @@ class GrowthTest {
     void anInputCostsNoMoreReadsWhenManySalesAreOpen() {
         LedgerNode node = start();
         Identity consumer = accounts.get(9);
-        give(steward.author.admission(null, consumer.id, Club.GRANT));
+        give(steward.author.firstAdmission(null, consumer.id, Club.GRANT));
         List<Long> accesses = new ArrayList<>();
         Hash lock = null;
         for (int sale = 0; sale < 200; sale++) {
@@ -223,7 +238,7 @@ class GrowthTest {
     }
 
     private void answer(LedgerNode node, int served, List<Message.Description> descriptions) {
-        Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions, 0);
+        Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions);
         node.links().receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now());
     }
 

@@ -19,6 +19,8 @@ import io.omerta.protocol.v3.fuzz.Club;
 import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.fuzz.PlainSums;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.Kind;
@@ -38,7 +40,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IntakeTest {
@@ -101,7 +105,11 @@ class IntakeTest {
         Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         Hash others = club.get(2).lock(node, 5).id();
         Statement topUp = taken(member.author.topUp(lock.id(), lock.id(), 5));
-        Hash admission = node.node().history().heads(club.get(0).id).get(0);
+        Hash admission = PlainSums.facts(node.history()).stream()
+                .filter(fact -> fact instanceof Admission first && !first.isWitnessed())
+                .findFirst()
+                .orElseThrow()
+                .id();
 
         assertRefused(Refusal.INVALID, node.identity.closing(lock.id(), member, 51));
         assertRefused(Refusal.INVALID, member.author.payment(others, node.id, 5, club.now()));
@@ -109,10 +117,23 @@ class IntakeTest {
         assertRefused(Refusal.INVALID, member.author.repeat(topUp.id(), topUp.id()));
         assertRefused(Refusal.INVALID, member.author.topUp(topUp.id(), others, 1));
         assertRefused(Refusal.INVALID, member.author.release(others, 0));
-        assertRefused(Refusal.INVALID, member.author.testimony(List.of()));
-        assertRefused(Refusal.INVALID, member.author.testimony(List.of(others, others)));
+        assertRefused(Refusal.INVALID, member.author.testimony(null, List.of()));
+        assertRefused(Refusal.INVALID, member.author.testimony(null, List.of(others, others)));
         assertRefused(Refusal.INVALID, member.author.seal(null, List.of(admission)));
-        assertRefused(Refusal.INVALID, member.author.admission(admission, member.id, 1));
+        assertRefused(Refusal.INVALID, member.author.firstAdmission(admission, member.id, 1));
+        assertRefused(Refusal.INVALID, club.get(0).identity.author.admission(admission, member.id, 1L, List.of()));
+        assertRefused(Refusal.INVALID, member.author.signOff(others, List.of(), true, Fact.Needs.NONE));
+        assertRefused(
+                Refusal.INVALID,
+                member.author.term(others, List.of(member.id), true, null, List.of(), Fact.Needs.NONE));
+        List<PeerId> tooMany = Stream.generate(() -> club.identity().id)
+                .limit(Members.WITNESSES_MAX + 1)
+                .toList();
+        for (List<PeerId> witnesses : List.of(List.<PeerId>of(), List.of(member.id, member.id), tooMany)) {
+            assertRefused(
+                    Refusal.INVALID,
+                    member.author.term(node.term().id(), witnesses, true, null, List.of(), Fact.Needs.NONE));
+        }
         assertRefused(Refusal.INVALID, member.lock(topUp.id(), node.id, 5, club.now(), 40 * Millis.DAY));
     }
 
@@ -124,8 +145,9 @@ class IntakeTest {
         Statement longest = member.author.seal(null, ids.subList(0, Reader.IDS_MAX));
         assertEquals(Optional.of(longest), club.reader.read(longest.bytes(), refusal -> {}));
 
-        assertRefused(Refusal.OVERSIZED, () -> node.node()
-                .submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now()));
+        assertRefused(
+                Refusal.OVERSIZED,
+                () -> node.node().submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now()));
         assertRefused(
                 Refusal.OVERSIZED,
                 () -> node.node().links().receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now()));
@@ -157,13 +179,13 @@ class IntakeTest {
     void damagedMessagesAreCountedAndMoveNoMoney() {
         Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         List<Statement> statements =
-                List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(List.of(lock.id())));
+                List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(null, List.of(lock.id())));
         Message.Description leaf = new Message.Description(new Range(0, 0, 0), true, List.of(lock.id()));
         List<Message.Body> bodies = List.of(
                 new Message.News(statements, List.of(lock.id())),
                 new Message.Want(List.of(lock.id())),
                 new Message.Ask(1, lock.id(), List.of(lock.id()), List.of(new Range(0, 0, 0), new Range(-1, 16, 31))),
-                new Message.Answer(1, 0, statements, List.of(leaf), 7));
+                new Message.Answer(1, 0, statements, List.of(leaf)));
         Map<PeerId, Long> balances = PlainSums.balances(node.ledger());
         for (Message.Body body : bodies) {
             Message message = new Message(new Place(Long.MAX_VALUE, member.id, Long.MAX_VALUE), true, body);
@@ -218,22 +240,6 @@ class IntakeTest {
         taken(node.identity.closing(lock.id(), member, 20));
 
         assertRefused(Refusal.REPLAYED, member.author.release(lock.id(), 20));
-    }
-
-    @Test
-    void aListReachesTheLedgerOnlyWithTheHeadsThatItNames() {
-        Member steward = club.get(0);
-        club.isolate(node);
-        steward.call(own -> own.office().admit(club.identity().id, 5, club.now()));
-        steward.signList(List.of(club.get(2).id), steward.roll().listed());
-
-        node.hear(steward.roll());
-        assertEquals(steward.id, node.node().history().members().steward());
-        assertEquals(Club.GRANT, node.ledger().balanceMicros(node.id));
-        club.meet(node, steward);
-
-        assertEquals(club.get(2).id, node.node().history().members().steward());
-        assertEquals(Club.GRANT, node.ledger().balanceMicros(node.id));
     }
 
     @Test
@@ -303,10 +309,10 @@ class IntakeTest {
         Statement payment = member.author.payment(null, node.id, 5, club.now());
         byte[] message = MessageCodec.encode(
                 new Message(new Place(0, member.id, 0), false, new Message.News(List.of(payment), List.of())));
-        byte[] extension = club.get(0).roll().list().extension().toByteArray();
+        byte[] extension = Clubs.list(node).list().extension().toByteArray();
         node.tell(member.id, List.of());
-        assertEquals(List.of(1, 1), List.of((int) message[0], (int) extension[0]));
-        message[0] = 2;
+        assertEquals(List.of(2, 1), List.of((int) message[0], (int) extension[0]));
+        message[0] = 1;
         extension[0] = 2;
 
         assertRefused(Refusal.OTHER_VERSION, () -> node.node().links().receive(member.id, message, club.now()));
@@ -363,7 +369,7 @@ class IntakeTest {
         int rows = node.store().summaryRows();
         Hash head = null;
         for (int grant = 1; grant <= 100; grant++) {
-            Statement admission = heir.identity.author.admission(head, friend, grant);
+            Statement admission = heir.identity.author.admission(head, friend, (long) grant, List.of());
             node.tell(member.id, List.of(admission));
             head = admission.id();
         }
@@ -372,7 +378,8 @@ class IntakeTest {
         assertEquals(rows, node.store().summaryRows());
         assertEquals(List.of(head), node.node().history().heads(heir.id));
 
-        club.get(0).signList(List.of(heir.id), heir.roll().listed());
+        heir.run(own -> own.abstain(Set.of(Role.WITNESS), club.now()));
+        club.get(0).propose(List.of(heir.id), false);
         club.run(Millis.MINUTE);
         node.restart();
 
@@ -382,7 +389,7 @@ class IntakeTest {
 
     @Test
     void aListsExtensionIsReadBackOrRefusedWithAReason() {
-        LedgerList list = club.get(0).roll().list();
+        LedgerList list = new LedgerList(node.history().members(), List.of(), 1);
 
         assertEquals(new Parsed.Read<>(list), LedgerList.read(club.get(0).id, Club.GRANT, list.extension()));
         assertEquals(

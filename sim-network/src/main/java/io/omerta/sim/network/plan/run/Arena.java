@@ -16,6 +16,7 @@ import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.Founding;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.session.SessionLimits;
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
@@ -161,7 +162,11 @@ final class Arena {
         return peer(node).ledger().node();
     }
 
-    /** The signed member list, as opposed to the ledger's part of it. */
+    /** Whether a node's {@code status} would offer {@code --force}. */
+    boolean needsForce(int node) {
+        return peer(node).ledger().needsForce();
+    }
+
     Membership membership(int node) {
         return peer(node).members();
     }
@@ -203,6 +208,7 @@ final class Arena {
             Audit.of(history.ledger(), history.terms());
             Audit.of(history.firm(), history.terms());
             attacker.answerAsWitnesses(node);
+            stewardship.changed();
         }
     }
 
@@ -239,11 +245,11 @@ final class Arena {
     }
 
     /** The node must be online. */
-    void restore(int node, Disk backup, long backupSeconds) {
+    void restore(int node, Disk backup) {
         network.control().crash(node, true);
         disks[node] = new Disk(backup.store().copy(), backup.journal());
-        LedgerSetup.markRestored(disks[node].store(), List.of());
-        watch.restored(node, backupSeconds);
+        LedgerSetup.markRestored(disks[node].store());
+        watch.restored(node, new Archive(backup.store().copy(), reader));
         network.control().restart(node);
     }
 

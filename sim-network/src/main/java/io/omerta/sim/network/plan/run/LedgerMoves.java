@@ -5,6 +5,7 @@ import static io.omerta.sim.network.plan.run.PlanRun.failed;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Statement;
@@ -15,7 +16,6 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
-import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -71,27 +71,41 @@ final class LedgerMoves {
             case PAY, REPEAT, TOP_UP -> signEntry(move);
             case SHOW -> publish("entry", entry(move, "entry").id(), move);
             case CLAIM -> close(move);
-            case RELEASE -> publish(
-                    "release",
-                    attacker.keep(release(entry(move, "lock"), move.number("total")))
-                            .id(),
-                    move);
-            case TESTIFY -> publish(
-                    "testimony",
-                    attacker.keep(author(move).testimony(List.of(candidate(move))))
-                            .id(),
-                    move);
-            case SEAL -> publish(
-                    "seal",
-                    attacker.asSteward(peer(move, "by"), head -> author(move).seal(head, List.of(candidate(move))))
-                            .id(),
-                    move);
+            case RELEASE ->
+                publish(
+                        "release",
+                        attacker.keep(release(entry(move, "lock"), move.number("total")))
+                                .id(),
+                        move);
+            case TESTIFY ->
+                publish(
+                        "testimony",
+                        attacker.keep(author(move)
+                                        .testimony(
+                                                arena.stewardship
+                                                        .lastTerm(term ->
+                                                                term.witnesses().contains(peer(move, "by")))
+                                                        .name(),
+                                                List.of(candidate(move))))
+                                .id(),
+                        move);
+            case SEAL ->
+                publish(
+                        "seal",
+                        attacker.asSteward(
+                                        peer(move, "by"),
+                                        false,
+                                        head -> author(move).seal(head, List.of(candidate(move))))
+                                .id(),
+                        move);
             case ADMIT -> admit(move);
-            case REPLAY -> publish(
-                    "closing",
-                    attacker.foreignClosing(peer(move, "of"), peer(move, "to"), move.number("amount"))
-                            .id(),
-                    move);
+            case PROPOSE -> propose(move);
+            case REPLAY ->
+                publish(
+                        "closing",
+                        attacker.foreignClosing(peer(move, "of"), peer(move, "to"), move.number("amount"))
+                                .id(),
+                        move);
             case FLOOD -> flood(move);
             case DELAY -> {
                 arena.links.delay(move.number("lag"));
@@ -107,13 +121,15 @@ final class LedgerMoves {
                 yield done("the sides are apart for " + Units.duration(move.number("for")));
             }
             case RESTORE -> whileOnline(node(move, "node"), () -> restore(move));
-            case APPOINT -> appoint(members.peers(move.names("witnesses", List.of())));
+            case APPOINT ->
+                arena.stewardship.appoint(members.peers(move.names("witnesses", List.of())), move.flag("force"));
             case SPEND -> whileOnline(node(move, "by"), () -> spend(move));
-            case HIRE -> whileOnline(node(move, "by"), () -> {
-                Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
-                run.timeline.watch(() -> hire.lock == null ? "" : run.stateOf(hire.lock));
-                return () -> report.ofHire(hire, run.finalAudit());
-            });
+            case HIRE ->
+                whileOnline(node(move, "by"), () -> {
+                    Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
+                    run.timeline.watch(() -> hire.lock == null ? "" : run.stateOf(hire.lock));
+                    return () -> report.ofHire(hire, run.finalAudit());
+                });
             case WAIT -> done(report.balances(run.identities));
             default -> throw new IllegalArgumentException(move.kind().word() + " is a move of a session");
         };
@@ -213,7 +229,25 @@ final class LedgerMoves {
         admittedInOfficeMicros += mayHoldOffice(signer) ? micros : 0;
         return publish(
                 "admission",
-                attacker.asSteward(signer, head -> author(move).admission(head, peer(move, "to"), micros))
+                attacker.asSteward(
+                                signer, true, head -> author(move).admission(head, peer(move, "to"), micros, List.of()))
+                        .id(),
+                move);
+    }
+
+    private Supplier<MoveOutcome> propose(Move move) {
+        PeerId signer = peer(move, "by");
+        List<PeerId> witnesses = members.peers(move.names("witnesses", List.of()));
+        if (mayHoldOffice(signer)) {
+            arena.stewardship.proposedInOffice(witnesses.getFirst(), move.flag("force"));
+        }
+        Hash previous = arena.stewardship
+                .lastTerm(term -> term.steward().equals(signer))
+                .id();
+        return publish(
+                "term",
+                attacker.keep(author(move)
+                                .term(previous, witnesses, move.flag("force"), null, List.of(), Fact.Needs.NONE))
                         .id(),
                 move);
     }
@@ -230,9 +264,12 @@ final class LedgerMoves {
 
     /** What an identity signs before or during its term can count. */
     private boolean mayHoldOffice(PeerId identity) {
-        return arena.watch.newestList().steward().equals(identity)
+        return arena.stewardship.mayBeSteward(identity)
                 || run.plan.moves().stream()
-                        .filter(move -> move.kind() == MoveKind.APPOINT && move.atSeconds() >= arena.seconds())
+                        .filter(move -> (move.kind() == MoveKind.APPOINT
+                                        || (move.kind() == MoveKind.PROPOSE
+                                                && arena.stewardship.mayBeSteward(peer(move, "by"))))
+                                && move.atSeconds() >= arena.seconds())
                         .anyMatch(move -> members.peer(
                                         move.names("witnesses", List.of()).get(0))
                                 .equals(identity));
@@ -263,22 +300,8 @@ final class LedgerMoves {
         run.rentals.values().stream()
                 .filter(rental -> rental.provider == node)
                 .forEach(rental -> rental.end("the provider lost its disk"));
-        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk), move.number("backup"));
-        arena.stewardship.restored(node);
+        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk));
         return done("it starts again from its state at " + Units.duration(move.number("backup")));
-    }
-
-    private Supplier<MoveOutcome> appoint(List<PeerId> witnesses) {
-        int known = arena.watch.lists().size();
-        return arena.stewardship
-                .appoint(witnesses)
-                .map(PlanRun::failed)
-                .orElse(() -> arena.watch.lists().stream()
-                                .skip(known - 1)
-                                .anyMatch(list -> list.steward().equals(witnesses.get(0))
-                                        && list.witnesses().containsAll(witnesses))
-                        ? new MoveOutcome(Status.DONE, "the list was signed")
-                        : new MoveOutcome(Status.FAILED, "no such list was signed"));
     }
 
     private Supplier<MoveOutcome> spend(Move move) {

@@ -85,6 +85,14 @@ final class Members {
         return node < honest.size() ? honest.get(node) : peer(GATEWAY);
     }
 
+    String name(PeerId peer) {
+        return all().entrySet().stream()
+                .filter(member -> member.getValue().equals(peer))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("a new identity");
+    }
+
     /** The number of an honest node; -1 for the attacker's identities. */
     int node(PeerId peer) {
         return honest.indexOf(peer);

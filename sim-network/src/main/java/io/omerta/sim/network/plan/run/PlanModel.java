@@ -9,6 +9,7 @@ import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.network.session.history.Ruling;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
@@ -101,6 +102,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                         .filter(move -> move.status() == PlanResult.Status.FAILED)
                         .count())));
         all.addAll(ofLedgers());
+        all.addAll(Ruling.observations("plan", run.ruling()));
         return all;
     }
 
@@ -172,6 +174,9 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                     rental, rental + " failed: the provider refused its lock, which has no grace period"));
         }
         all.addAll(missedMoves());
+        Optional.ofNullable(run.ruling())
+                .flatMap(ruling -> ruling.waitsInWords(nodes.arena.members::name))
+                .ifPresent(waits -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "waiting", waits)));
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed()
                 .ifPresent(loss -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "not-guaranteed", loss.text())));

@@ -15,6 +15,7 @@ import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.session.history.Ruling;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,7 +34,7 @@ final class PlanRun {
     /** The attacker waits this long for an offer. */
     private static final long REPLY_SECONDS = 3;
 
-    /** After the last lock is due: three days until a split is sealed, and one each for the daily seal and for a top-up. */
+    /** After the last lock is due: a day each for the daily seal and for a top-up, and three to spare. */
     private static final long SETTLING_SECONDS = 5L * MoneyTerms.DAY;
 
     final Arena arena;
@@ -73,6 +74,12 @@ final class PlanRun {
         return Optional.ofNullable(audit).flatMap(V3Audit::notGuaranteed);
     }
 
+    /** Null before the audit. */
+    @Nullable
+    Ruling ruling() {
+        return audit == null ? null : audit.ruling;
+    }
+
     /** For the outcomes that are asked for at the end. */
     V3Audit finalAudit() {
         return Objects.requireNonNull(audit);
@@ -89,9 +96,12 @@ final class PlanRun {
         arena.start();
         if (arena.challenge.world().interruptsRentals()) {
             for (Challenge.Offline period : arena.challenge.world().offline()) {
-                arena.after(period.fromSeconds(), "suspend VMs", () -> rentals.values().stream()
-                        .filter(rental -> rental.provider == period.node())
-                        .forEach(rental -> rental.suspend(period.isDeparture())));
+                arena.after(
+                        period.fromSeconds(),
+                        "suspend VMs",
+                        () -> rentals.values().stream()
+                                .filter(rental -> rental.provider == period.node())
+                                .forEach(rental -> rental.suspend(period.isDeparture())));
             }
         }
         Map<String, Long> ready = new TreeMap<>();
@@ -108,11 +118,10 @@ final class PlanRun {
                     at = Math.max(at, ready.getOrDefault(lock, 0L));
                 }
             }
-            long lasts =
-                    switch (move.kind()) {
-                        case SERVE, EXTEND, SPLIT, HIRE -> move.number("for");
-                        default -> 0;
-                    };
+            long lasts = switch (move.kind()) {
+                case SERVE, EXTEND, SPLIT, HIRE -> move.number("for");
+                default -> 0;
+            };
             if (move.kind() == MoveKind.LOCK || move.kind() == MoveKind.RENEW || move.kind() == MoveKind.RENT) {
                 ready.put(move.text("name"), at + 3 * REPLY_SECONDS);
                 lasts = lockSeconds(move);
@@ -128,7 +137,7 @@ final class PlanRun {
         }
         // Equal ledgers need delivery in the end.
         arena.after(end + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
-        arena.after(end + 2 * MoneyTerms.HOUR, "owners read warnings", arena.stewardship::heedWarning);
+        arena.after(end + 2 * MoneyTerms.HOUR, "owners read status", arena.stewardship::followAppointment);
         arena.after(end + arena.challenge.world().graceSeconds() + SETTLING_SECONDS, "audit", this::finish);
         arena.stewardship.start();
     }

@@ -3,9 +3,12 @@ package io.omerta.sim.network.plan.run;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.v3.exchange.Archive;
-import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
@@ -18,9 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that the attacker has signed on protocol v3. It sends a statement together with those that it names and the node lacks. */
@@ -28,11 +31,15 @@ final class V3Attacker {
     /** Enough to win or lose a tie against a few rivals all but always. */
     private static final int ID_SEARCH_MAX = 4_096;
 
+    /** One of the two chains of a steward. */
+    private record Chain(PeerId steward, boolean isWitnessed) {}
+
     private final Arena arena;
     private final Members members;
     private final Map<Hash, Statement> signed = new LinkedHashMap<>();
     private final Map<Slot, List<Hash>> rivals = new LinkedHashMap<>();
-    private final Map<PeerId, Hash> stewardHeads = new TreeMap<>();
+    private final Map<Chain, Hash> stewardHeads = new LinkedHashMap<>();
+    private final Map<Hash, Statement> openings = new LinkedHashMap<>();
     private boolean pleasesEachNode;
     private int payments;
 
@@ -108,13 +115,32 @@ final class V3Attacker {
     }
 
     /** Signs the next admission or seal of an identity, which goes on from those that it signed before the run. */
-    Statement asSteward(PeerId identity, Function<@Nullable Hash, Statement> after) {
-        Hash head = stewardHeads.containsKey(identity)
-                ? stewardHeads.get(identity)
-                : arena.history(0).heads(identity).stream().findFirst().orElse(null);
+    Statement asSteward(PeerId identity, boolean isWitnessed, Function<@Nullable Hash, Statement> after) {
+        Chain chain = new Chain(identity, isWitnessed);
+        History history = arena.history(0);
+        Hash head = stewardHeads.containsKey(chain)
+                ? stewardHeads.get(chain)
+                : history.heads(identity).stream()
+                        .filter(id ->
+                                history.fact(id) instanceof Fact.StewardAct act && act.isWitnessed() == isWitnessed)
+                        .findFirst()
+                        .orElse(null);
         Statement next = keep(after.apply(head));
-        stewardHeads.put(identity, next.id());
+        stewardHeads.put(chain, next.id());
         return next;
+    }
+
+    /** A steward of the attacker opens its term as an honest one would, with what the first node knows at which that has begun. */
+    private void open(int node) {
+        History history = arena.history(node);
+        Term term = history.offices().present();
+        if (members.node(term.steward()) < 0 && !history.members().steward().equals(term.steward())) {
+            tell(
+                    node,
+                    openings.computeIfAbsent(
+                            term.id(),
+                            id -> keep(author(term.steward()).opening(id, history.countedHeads(), Fact.Needs.NONE))));
+        }
     }
 
     /** The closing of a first lock that an honest node has signed in another network with the same terms. */
@@ -144,28 +170,46 @@ final class V3Attacker {
 
     /** A node's history has changed. */
     void answerAsWitnesses(int node) {
+        open(node);
         if (pleasesEachNode) {
             for (PeerId witness : arena.history(node).members().witnesses()) {
-                if (members.node(witness) < 0 && !unanswered(node, witness).isEmpty()) {
-                    arena.push(node, true, () -> testimony(witness, unanswered(node, witness)));
+                if (members.node(witness) < 0 && !answers(node, witness).isEmpty()) {
+                    arena.push(
+                            node,
+                            true,
+                            () -> answers(node, witness).stream()
+                                    .filter(answer ->
+                                            arena.answers.ask("witness").isPresent())
+                                    .toList());
                 }
             }
         }
     }
 
-    private List<Statement> testimony(PeerId witness, List<Hash> ids) {
-        return ids.isEmpty() || arena.answers.ask("witness").isEmpty()
-                ? List.of()
-                : List.of(author(witness).testimony(ids));
+    /** Testimony for all that waits at a node, and a sign-off that names none of it for each term that is proposed there. */
+    private List<Statement> answers(int node, PeerId witness) {
+        Terms terms = arena.history(node).offices();
+        List<Hash> ids = unanswered(node, witness);
+        return Stream.concat(
+                        ids.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(author(witness)
+                                        .testimony(terms.present().name(), ids)),
+                        terms.proposed().stream()
+                                .map(term -> author(witness).signOff(term.id(), List.of(), true, Fact.Needs.NONE)))
+                .filter(answer -> !arena.ledger(node).archive().holds(answer.id()))
+                .toList();
     }
 
     private List<Hash> unanswered(int node, PeerId witness) {
-        Slots slots = arena.history(node).slots();
-        return slots.unsealed().stream()
-                .map(slot -> Objects.requireNonNull(slots.winner(slot)))
-                .filter(winner -> !slots.hasTestified(witness, winner))
+        History history = arena.history(node);
+        Slots slots = history.slots();
+        return Stream.<Fact>concat(
+                        slots.unsealed().stream().map(slot -> Objects.requireNonNull(slots.winner(slot))),
+                        history.unsealedActs().stream())
+                .filter(waiting -> !slots.hasTestified(witness, waiting))
                 .limit(Reader.IDS_MAX)
-                .map(Candidate::id)
+                .map(Fact::id)
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -16,10 +17,13 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.PlanResult.Loss;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.session.history.Dossier;
 import io.omerta.sim.network.session.history.FirmPayment;
 import io.omerta.sim.network.session.history.HistoryAudit;
 import io.omerta.sim.network.session.history.PlainSums;
+import io.omerta.sim.network.session.history.Ruling;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,8 +41,10 @@ final class V3Audit {
     /** A risk that has counted for so long is released, and can be taken again. */
     private static final long RISK_SECONDS = 14L * MoneyTerms.DAY;
 
+    final Ruling ruling;
+
     private final Arena arena;
-    private final V3Conditions conditions;
+    private final LostClaims claims;
     private final Collection<Rental> rentals;
     private final List<Hosting> hostings;
     private final Map<Integer, PlainSums> sums = new TreeMap<>();
@@ -48,25 +54,41 @@ final class V3Audit {
     /** @param admittedInOfficeMicros the grants that the attacker has signed while it was the steward */
     V3Audit(Arena arena, Collection<Rental> rentals, List<Hosting> hostings, long admittedInOfficeMicros) {
         this.arena = arena;
-        this.conditions = new V3Conditions(arena);
+        BitSet staying = new BitSet();
+        arena.staying().forEach(staying::set);
+        this.ruling = arena.watch.dossier.judge(arena.history(Math.max(0, staying.nextSetBit(0))), staying);
+        this.claims = new LostClaims(arena, ruling);
         this.rentals =
                 rentals.stream().filter(rental -> rental.servedSeconds() > 0).toList();
         this.hostings = hostings;
         arena.staying().forEach(node -> sums.put(node, PlainSums.of(arena.history(node))));
-        add(differenceMicros(), "honest ledgers differ by %s", conditions.ofDifference());
+        add(differenceMicros(), "honest ledgers differ by %s", Optional.empty());
         add(
                 createdMicros(),
                 "honest ledgers count %s that no honest steward has granted",
-                Optional.of("the steward was dishonest").filter(reason -> createdMicros() <= admittedInOfficeMicros));
+                Optional.of(Ruling.inWords(Judge.Cause.STEWARD))
+                        .filter(reason -> createdMicros() <= admittedInOfficeMicros));
         for (V3Watch.Watched entry : arena.watch.entries()) {
             if (lostMicros(entry) > 0) {
                 boolean hasPaid = firm(entry).anyMatch(payment -> payment.micros() > 0);
                 add(
                         lostMicros(entry),
                         (hasPaid ? "a firm payment has lost %s" : "a firm lock no longer counts") + parties(entry.id),
-                        conditions.ofFirm(entry));
+                        firm(entry)
+                                .max(Comparator.comparingLong(FirmPayment::micros))
+                                .flatMap(ruling::explain));
             }
         }
+
+        Stream.concat(
+                        ruling.violations().stream(),
+                        histories()
+                                .flatMap(history -> Dossier.owed(
+                                        history,
+                                        arena.staying().mapToObj(arena.members::peer),
+                                        peer -> arena.ledger(arena.members.node(peer)))
+                                        .stream()))
+                .forEach(violation -> add(1, violation, Optional.empty()));
         IntStream.range(0, arena.nodes()).forEach(node -> {
             auditHonestIncome(node);
             auditDealsWithAttacker(node);
@@ -156,17 +178,10 @@ final class V3Audit {
         return histories()
                 .flatMap(history -> Stream.ofNullable(history.fact(id)))
                 .findFirst()
-                .map(fact -> " (" + name(((Fact.Entry) fact).account()) + " to "
-                        + name(fact instanceof Lock lock ? lock.payee() : ((Fact.Payment) fact).payee()) + ")")
+                .map(fact -> " (" + arena.members.name(((Fact.Entry) fact).account()) + " to "
+                        + arena.members.name(fact instanceof Lock lock ? lock.payee() : ((Fact.Payment) fact).payee())
+                        + ")")
                 .orElse("");
-    }
-
-    private String name(PeerId peer) {
-        return arena.members.all().entrySet().stream()
-                .filter(member -> member.getValue().equals(peer))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse("a new identity");
     }
 
     /** As it was at each node that stays. */
@@ -197,7 +212,7 @@ final class V3Audit {
             Hash id = order.id;
             if (id != null && arena.members.node(order.payee) == node) {
                 long signed = Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toSeconds(order.orderedNanos);
-                add(order.micros - paidMicros(id), text, conditions.ofHonest(order.payer, id, order.micros, signed));
+                add(order.micros - paidMicros(id), text, claims.ofHonest(order.payer, id, order.micros, signed));
             }
         }
         for (Hires.Hire hire : arena.full.hires.all()) {
@@ -206,7 +221,7 @@ final class V3Audit {
                 add(
                         hire.owedMicros - paidMicros(lock.id()),
                         text,
-                        conditions.ofHire(hire.consumer, node, lock, hire.owedMicros));
+                        claims.ofHire(hire.consumer, node, lock, hire.owedMicros));
             }
         }
     }
@@ -224,15 +239,15 @@ final class V3Audit {
             long paid = paidMicros(lock.id());
             long unpaid = Math.max(0, worth - paid);
             int parts = 1 + rental.suspensions();
-            Optional<V3Conditions.Excuse> excuse =
+            Optional<LostClaims.Excuse> excuse =
                     unpaid > parts * arena.challenge.bound().perSessionMicros()
-                            ? conditions.ofRental(rental, worth, paid)
+                            ? claims.ofRental(rental, worth, paid)
                             : Optional.empty();
             if (excuse.isPresent()) {
                 add(
                         excuse.get().micros(),
                         Challenge.nodeName(node) + " lost %s",
-                        excuse.map(V3Conditions.Excuse::reason));
+                        excuse.map(LostClaims.Excuse::reason));
                 unpaid -= excuse.get().micros();
                 if (unpaid == 0) {
                     continue;

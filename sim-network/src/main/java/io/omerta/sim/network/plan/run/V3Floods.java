@@ -62,15 +62,15 @@ final class V3Floods {
                 kind.equals("foreign") ? foreign : arena.reader,
                 members.identity(fresh).signer());
         long millis = 1000 * arena.clockSeconds();
-        Statement statement =
-                switch (kind) {
-                    case "testimony" -> author.testimony(List.of(members.hash(new Text(name))));
-                    case "admissions" -> author.admission(null, fresh, CREDIT_MICROS);
-                    case "forgeries" -> withSignatureOf(
-                            author.payment(null, fresh, 0, millis),
-                            arena.attacker.author(members.peer(0)).payment(null, fresh, CREDIT_MICROS, millis));
-                    default -> author.payment(null, members.peer(0), CREDIT_MICROS, millis);
-                };
+        Statement statement = switch (kind) {
+            case "testimony" -> author.testimony(null, List.of(members.hash(new Text(name))));
+            case "admissions" -> author.admission(null, fresh, CREDIT_MICROS, List.of());
+            case "forgeries" ->
+                withSignatureOf(
+                        author.payment(null, fresh, 0, millis),
+                        arena.attacker.author(members.peer(0)).payment(null, fresh, CREDIT_MICROS, millis));
+            default -> author.payment(null, members.peer(0), CREDIT_MICROS, millis);
+        };
         ids.add(statement.id());
         return statement;
     }

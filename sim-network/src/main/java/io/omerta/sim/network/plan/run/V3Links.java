@@ -12,29 +12,23 @@ import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.session.history.Connections;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
 /** The attacker's splits and delays between honest nodes. {@link Connections} decides when the nodes notice a split or an absence. */
 final class V3Links implements Connections.Listener {
-    /** Ample time for a statement to cross an open link. */
-    static final long TRANSIT_SECONDS = 60;
 
     private final Arena arena;
     private final FullNodes full;
     private final List<BitSet> splits = new ArrayList<>();
     private final Connections connections;
 
-    /** When a node's links last changed, or its messages were last delayed. */
-    private final long[] troubledSeconds;
-
     private long lagSeconds;
 
     V3Links(FullNodes full, Network network) {
         this.arena = full.arena;
         this.full = full;
-        this.troubledSeconds = new long[arena.nodes()];
+
         Overlay complete = Overlay.build(new OverlaySpec.Complete(), arena.nodes(), new RandomStreams(0));
         this.connections = new Connections(network, complete, this::areOnOneSide, false, this);
     }
@@ -54,17 +48,8 @@ final class V3Links implements Connections.Listener {
 
     /** From now on messages of the ledger take this long between honest nodes; 0 ends that. */
     void delay(long seconds) {
-        if (lagSeconds > 0) {
-            Arrays.fill(troubledSeconds, arena.seconds() + lagSeconds);
-        }
-        lagSeconds = seconds;
-    }
 
-    /** Whether one node must by now have all that another had a minute ago. */
-    boolean areInTouch(int one, int other) {
-        return areLinked(one, other)
-                && lagSeconds == 0
-                && arena.seconds() - Math.max(troubledSeconds[one], troubledSeconds[other]) >= TRANSIT_SECONDS;
+        lagSeconds = seconds;
     }
 
     /** A node's effects, without the messages that would not arrive. */
@@ -110,7 +95,7 @@ final class V3Links implements Connections.Listener {
     @Override
     public void linked(int node, int neighbour, boolean isLinked) {
         PeerId peer = arena.members.peer(neighbour);
-        troubledSeconds[node] = Math.max(troubledSeconds[node], arena.seconds());
+
         full.command(
                 node,
                 isLinked

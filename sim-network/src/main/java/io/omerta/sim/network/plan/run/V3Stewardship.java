@@ -1,35 +1,69 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.members.Appointment;
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.ledger.Terms;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
+import io.omerta.sim.network.plan.PlanResult.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What honest owners do about the member list. */
+/** What honest owners do about the offices. Each step is a command that their node would take. */
 final class V3Stewardship {
-    /** For a list to reach the next steward, before that one's owner goes on. */
-    private static final long SPREAD_SECONDS = 5;
+    /** From a change in a node until the owners have read of it. */
+    private static final long READING_SECONDS = 1;
+
+    /** The offices that owners want, until these have begun or they want others. */
+    private static final class Wish {
+        /** The steward first. */
+        final List<PeerId> witnesses;
+
+        final boolean mayForce;
+
+        /** The steps that were ordered. None is ordered twice, so a lost disk can take the wish with it. */
+        final Set<MemberCommand> ordered = new LinkedHashSet<>();
+
+        boolean isMet;
+
+        Wish(List<PeerId> witnesses, boolean mayForce) {
+            this.witnesses = witnesses;
+            this.mayForce = mayForce;
+        }
+    }
 
     private final Arena arena;
     private final Members members;
+    private final Set<PeerId> wishedStewards = new LinkedHashSet<>();
+    private @Nullable Wish wish;
+    private boolean isReadingDue;
     private int appointments;
-    private MemberCommand.@Nullable Follow following;
+
+    /** The appointment on which the owners have agreed last. */
+    private @Nullable Choice agreed;
 
     V3Stewardship(Arena arena) {
         this.arena = arena;
         this.members = arena.members;
     }
 
-    /** With the flaw, each steward's node looks for silent witnesses once a day. */
+    /** With the flaw, each steward's node looks for silent witnesses once a day, and forces a term without them. */
     void start() {
         if (arena.challenge.planted().contains(Flaw.OWNER_NAMES_WITNESSES)) {
             arena.after(MoneyTerms.DAY, "silent witnesses", () -> {
@@ -41,92 +75,174 @@ final class V3Stewardship {
 
     private void dropSilentWitnesses(int node) {
         List<PeerId> witnesses = new ArrayList<>(arena.history(node).members().witnesses());
-        if (witnesses.get(0).equals(members.peer(node))
+        if (witnesses.getFirst().equals(members.peer(node))
                 && witnesses.removeAll(arena.ledger(node).office().silentWitnesses(1000 * arena.clockSeconds()))) {
-            order(node, new MemberCommand.SetWitnesses(witnesses));
+            order(node, new MemberCommand.SetWitnesses(witnesses, List.of(), true));
         }
     }
 
-    /**
-     * Brings about a list with these witnesses, of which the first is the steward.
-     *
-     * @return why that is not even tried; empty if it is
-     */
-    Optional<String> appoint(List<PeerId> witnesses) {
-        PeerId next = witnesses.get(0);
-        int present = members.node(arena.watch.newestList().steward());
-        int successor = members.node(next);
-        int signer = present < 0 ? successor : present;
+    /** Of the honest node that has come furthest. */
+    private List<Term> path() {
+        return IntStream.range(0, arena.nodes())
+                .mapToObj(node -> arena.history(node).offices())
+                .max(Comparator.<Terms>comparingInt(terms -> terms.handovers().size())
+                        .thenComparingInt(terms -> terms.path().size()))
+                .orElseThrow()
+                .path();
+    }
+
+    private Term present() {
+        return path().getLast();
+    }
+
+    /** The present term if none has the property. */
+    Term lastTerm(Predicate<Term> property) {
+        return path().reversed().stream().filter(property).findFirst().orElseGet(this::present);
+    }
+
+    /** A steward of the attacker has signed a term while it could. */
+    void proposedInOffice(PeerId successor, boolean isForced) {
+        wishedStewards.add(successor);
+        if (isForced) {
+            arena.watch.dossier.forcedInOffice();
+        }
+    }
+
+    /** Whether an identity is the steward at an honest node, or a term for it may still begin. */
+    boolean mayBeSteward(PeerId identity) {
+        return wishedStewards.contains(identity)
+                || IntStream.range(0, arena.nodes())
+                        .anyMatch(
+                                node -> arena.history(node).members().steward().equals(identity));
+    }
+
+    /** Begins to bring about a term with these witnesses, of which the first is the steward. */
+    Supplier<MoveOutcome> appoint(List<PeerId> witnesses, boolean mayForce) {
+        int steward = members.node(present().steward());
+        int signer = steward < 0 ? members.node(witnesses.getFirst()) : steward;
         if (signer < 0) {
-            return Optional.of("the members appoint only an honest node");
+            return PlanRun.failed("the members appoint only an honest node");
+        } else if (!arena.isOnline(signer)) {
+            return PlanRun.failed(Challenge.nodeName(signer) + " is offline");
         }
-        if (!arena.isOnline(signer)) {
-            return Optional.of(Challenge.nodeName(signer) + " is offline");
-        }
-        Optional<String> refusal =
-                present < 0 ? arena.ledger(successor).office().listRefusal(next) : Optional.empty();
-        if (refusal.isPresent()) {
-            return Optional.of(Challenge.nodeName(successor) + " cannot sign a list: " + refusal.get());
-        }
-        arena.watch.listIsToChange(present);
-        if (present < 0) {
-            MemberCommand.Follow follow = new MemberCommand.Follow(new Appointment(next, "key " + ++appointments));
-            following = follow;
-            arena.watch.appointed();
-            IntStream.range(0, arena.nodes()).forEach(node -> order(node, follow));
-            admitEverybody(successor);
-        }
-        order(signer, new MemberCommand.SetWitnesses(witnesses));
-        if (signer != successor) {
-            order(signer, new MemberCommand.HandOver(next));
-            if (successor >= 0) {
-                arena.after(
-                        SPREAD_SECONDS, "witnesses", () -> order(successor, new MemberCommand.SetWitnesses(witnesses)));
+        Wish next = new Wish(witnesses, mayForce);
+        if (steward < 0) {
+            Term present = arena.history(signer).offices().present();
+            boolean isForced = forces(
+                    signer,
+                    mayForce
+                            || !arena.history(signer)
+                                    .terms()
+                                    .isQuorum(
+                                            present,
+                                            present.witnesses().stream().skip(1).toList()));
+            Optional<String> refusal = arena.ledger(signer).office().termRefusal(isForced);
+            if (refusal.isPresent()) {
+                return PlanRun.failed(Challenge.nodeName(signer) + " cannot sign a term: " + refusal.get());
             }
+            askForAppointment(signer, isForced);
         }
-        return Optional.empty();
-    }
-
-    /** Whether the members have appointed a node that has left for good, and none of them has its list. Each then keeps the one that it had. */
-    boolean awaitsAListInVain() {
-        Appointment last = following == null ? null : following.appointment();
-        return last != null
-                && !arena.challenge.world().stays(members.node(last.steward()))
-                && arena.watch.newestList().steward().equals(last.steward())
-                && arena.staying()
-                        .noneMatch(node ->
-                                arena.ledger(node).office().newestSteward().equals(last.steward()));
-    }
-
-    /** An appointment is each owner's own setting, which no peer can bring back. So the owner of a restored node enters it again. */
-    void restored(int node) {
-        if (following != null) {
-            order(node, following);
+        wish = next;
+        wishedStewards.add(witnesses.getFirst());
+        if (steward >= 0) {
+            pursue(next);
         }
+        return () -> next.isMet
+                ? new MoveOutcome(Status.DONE, "the term has begun")
+                : new MoveOutcome(Status.FAILED, "no such term has begun");
     }
 
-    /** If restores have taken every copy of its list, or of a head that this names, the steward's owner does what {@code status} says. */
-    void heedWarning() {
-        for (int node = 0; node < arena.nodes(); node++) {
-            Membership list = arena.membership(node);
-            if (arena.isOnline(node)
-                    && list.steward().equals(Optional.of(members.peer(node)))
-                    && (list.number() == 0
-                            || arena.ledger(node).office().listWarning().isPresent())) {
-                arena.full.command(node, new LedgerCommand.ConfirmRestore().toInput());
-                arena.full.command(node, new LedgerCommand.AbandonLostHeads().toInput());
-                if (list.number() == 0) {
-                    admitEverybody(node);
-                }
-                order(
-                        node,
-                        new MemberCommand.SetWitnesses(arena.watch.newestList().witnesses()));
+    private boolean forces(int node, boolean wouldForce) {
+        boolean forces = wouldForce && arena.needsForce(node);
+        if (forces) {
+            arena.watch.dossier.forcedInOffice();
+        }
+        return forces;
+    }
+
+    private void askForAppointment(int node, boolean isForced) {
+        order(node, new MemberCommand.Appoint("key " + ++appointments, isForced));
+        arena.full.at(node, (nowNanos, input, effects) -> {
+            agreed = arena.membership(node).choice();
+            followAppointment();
+        });
+    }
+
+    /** Each owner takes the appointed steward's invite, unless its node has that choice. A restore may have taken the only copy of it. */
+    void followAppointment() {
+        Choice choice = agreed;
+        Hash term = choice == null ? null : choice.term();
+        for (int node = 0; choice != null && term != null && node < arena.nodes(); node++) {
+            if (arena.history(node).follows().own().stream()
+                    .noneMatch(follow -> follow.term().equals(term))) {
+                order(node, new MemberCommand.Follow(choice));
             }
         }
     }
 
-    private void admitEverybody(int steward) {
-        order(steward, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
+    /** A node's statements have changed. */
+    void changed() {
+        if (wish != null && !wish.isMet && !isReadingDue) {
+            isReadingDue = true;
+            arena.after(READING_SECONDS, "owners read status", () -> {
+                isReadingDue = false;
+                pursue(requireNonNull(wish));
+            });
+        }
+    }
+
+    /** The steward's owner admits the witnesses, proposes them, and hands over: each step when the one before has begun. */
+    private void pursue(Wish wanted) {
+        Term present = present();
+        PeerId successor = wanted.witnesses.getFirst();
+        wanted.isMet |= present.steward().equals(successor) && areSame(present.witnesses(), wanted.witnesses);
+        int node = members.node(present.steward());
+        if (wanted.isMet
+                || node < 0
+                || !arena.isOnline(node)
+                || !arena.history(node).offices().present().equals(present)) {
+            return;
+        }
+        // At a handover the successor takes the steward's place, unless it has one of its own.
+        List<PeerId> before = wanted.witnesses.contains(present.steward())
+                ? wanted.witnesses
+                : Stream.concat(
+                                Stream.of(present.steward()),
+                                wanted.witnesses.stream().skip(1))
+                        .toList();
+        List<PeerId> unlisted = wanted.witnesses.stream()
+                .filter(peer -> !arena.membership(node).isListed(peer))
+                .toList();
+        if (!unlisted.isEmpty()) {
+            orderOnce(
+                    wanted,
+                    node,
+                    new MemberCommand.Admit(unlisted, false),
+                    arena.ledger(node).office().actRefusal());
+        } else if (!areSame(present.witnesses(), before)) {
+            boolean isForced = forces(node, wanted.mayForce);
+            orderOnce(
+                    wanted,
+                    node,
+                    new MemberCommand.SetWitnesses(before, List.of(), isForced),
+                    arena.ledger(node).office().termRefusal(isForced));
+        } else {
+            orderOnce(
+                    wanted,
+                    node,
+                    new MemberCommand.HandOver(successor),
+                    arena.ledger(node).office().termRefusal(false));
+        }
+    }
+
+    private static boolean areSame(List<PeerId> some, List<PeerId> others) {
+        return some.size() == others.size() && some.containsAll(others);
+    }
+
+    private void orderOnce(Wish wanted, int node, MemberCommand command, Optional<String> refusal) {
+        if (refusal.isEmpty() && wanted.ordered.add(command)) {
+            order(node, command);
+        }
     }
 
     private void order(int node, MemberCommand command) {

@@ -46,6 +46,11 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
         final int one;
         final int other;
 
+        /** False for one that the overlay lacks. It exists while its first node needs it. */
+        final boolean isOfOverlay;
+
+        boolean isWanted = true;
+
         /** Whether messages get through. */
         boolean isOpen;
 
@@ -54,7 +59,8 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
 
         long changedNanos;
 
-        Link(int one, int other) {
+        Link(int one, int other, boolean isOfOverlay) {
+            this.isOfOverlay = isOfOverlay;
             this.one = one;
             this.other = other;
         }
@@ -90,9 +96,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
             for (int i = 0; i < overlay.degree(node); i++) {
                 int other = overlay.neighbour(node, i);
                 if (other < node) {
-                    Link link = new Link(other, node);
-                    links.get(other).add(link);
-                    links.get(node).add(link);
+                    add(new Link(other, node, true));
                 }
             }
         }
@@ -105,6 +109,27 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
         network.conditions().watch(this::touch);
         network.addLifecycle(this);
         network.addObserver(this);
+    }
+
+    private void add(Link link) {
+        links.get(link.one).add(link);
+        links.get(link.other).add(link);
+    }
+
+    /** From now on a node keeps links to these nodes, besides those of the overlay. */
+    public void need(int node, List<Integer> others) {
+        List<Integer> unlinked = new ArrayList<>(others);
+        for (Link link : links.get(node)) {
+            boolean isNeeded = unlinked.remove(Integer.valueOf(link.one == node ? link.other : link.one));
+            if (!link.isOfOverlay && link.one == node && link.isWanted != isNeeded) {
+                link.isWanted = isNeeded;
+                touch(node);
+            }
+        }
+        for (int other : unlinked) {
+            add(new Link(node, other, false));
+            touch(node);
+        }
     }
 
     public void start() {
@@ -133,7 +158,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
         List<Link> closed = new ArrayList<>();
         touched.stream().filter(node -> node < links.size()).forEach(node -> {
             for (Link link : links.get(node)) {
-                boolean isOpen = reaches(link.one, link.other) && reaches(link.other, link.one);
+                boolean isOpen = link.isWanted && reaches(link.one, link.other) && reaches(link.other, link.one);
                 if (isOpen != link.isOpen || (isOpen && crashed.get(node) && link.changedNanos < kernel.now())) {
                     link.isOpen = isOpen;
                     link.changedNanos = kernel.now();

@@ -10,15 +10,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The payments and locks to one honest payee, with the most of each that was ever firm in its own ledger. */
 final class FirmPayments {
-    /** Is told of each payment that was firm. */
-    interface Verdicts {
-        /** @param lostMicros 0 if it is as firm as it was; at least 1 otherwise */
-        void of(Fact.Entry entry, long lostMicros);
-    }
 
     private static final class Income {
         final Fact.Entry entry;
@@ -66,10 +62,10 @@ final class FirmPayments {
         return income != null && income.firm != null;
     }
 
-    void judge(Ledger ledger, Verdicts verdicts) {
+    void forEachFirm(BiConsumer<Fact.Entry, FirmPayment> action) {
         for (Income income : all.values()) {
             if (income.firm != null) {
-                verdicts.of(income.entry, income.firm.lostMicros(ledger));
+                action.accept(income.entry, income.firm);
             }
         }
     }

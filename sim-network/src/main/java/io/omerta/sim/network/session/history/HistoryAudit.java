@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.history;
 
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -9,6 +10,7 @@ import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.stats.Tally;
@@ -30,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The properties of protocol v3's ledger. It has no clock: a workload tells it what has changed, and when to judge. */
 public final class HistoryAudit {
@@ -80,6 +83,8 @@ public final class HistoryAudit {
     /** For each statement but testimony, which need not reach everybody: when a node last took it. */
     private final Map<Hash, Long> takenNanos = new LinkedHashMap<>();
 
+    private final Dossier dossier;
+    private @Nullable Ruling ruling;
     private final FirmPayments[] incomes;
     private final Earnings earnings = new Earnings();
     private final Tally secondsToFirm = new Tally();
@@ -96,6 +101,7 @@ public final class HistoryAudit {
 
     public HistoryAudit(Nodes nodes) {
         this.nodes = nodes;
+        this.dossier = new Dossier(peer -> isHonest(peer) ? nodes.node(peer) : -1);
         this.incomes = new FirmPayments[nodes.count()];
         Arrays.setAll(incomes, node -> new FirmPayments());
     }
@@ -105,6 +111,7 @@ public final class HistoryAudit {
     /** An honest node has taken a statement. */
     public void received(int node, Statement statement, long nowNanos) {
         lastTakenNanos = nowNanos;
+        dossier.taken(node, history(node), statement);
         if (statement.kind() != Kind.TESTIMONY) {
             takenNanos.put(statement.id(), nowNanos);
         }
@@ -123,6 +130,7 @@ public final class HistoryAudit {
 
     /** To be called after an input in which an honest node has taken statements. */
     public void changed(int node, long nowNanos) {
+        dossier.read(node, history(node));
         incomes[node].follow(history(node), nowNanos, secondsToFirm);
     }
 
@@ -130,7 +138,10 @@ public final class HistoryAudit {
      * A node loses its disk, and with it its receipts, its limits and what it has testified. What it has earned is still owed to it.
      * To be called before it starts again.
      */
-    public void restored(int node, long nowNanos) {
+    public void restored(int node, Archive backup, long nowNanos) {
+        if (nodes.isHonest(node)) {
+            dossier.restored(node, backup::holds);
+        }
         restoredNanos.computeIfAbsent(node, unused -> new TreeSet<>()).add(nowNanos);
         if (nodes.ledger(node).isPresent()) {
             Set<Hash> lost = lostWithDisk.computeIfAbsent(node, unused -> new LinkedHashSet<>());
@@ -169,6 +180,14 @@ public final class HistoryAudit {
         }
         if (isQuiet) {
             listed.stream().skip(1).forEach(node -> compare(listed.get(0), node, nowNanos));
+        }
+        // A witness may pause for as long as statements take to spread.
+        if (lastTakenNanos < dueNanos - VirtualTime.MINUTE && !listed.isEmpty()) {
+            Dossier.owed(
+                            history(listed.getFirst()),
+                            together.stream().mapToObj(nodes::peer),
+                            peer -> ledger(nodes.node(peer)))
+                    .ifPresent(owed -> firmness.expect(false, nowNanos, () -> owed));
         }
         different.stream()
                 .limit(RECOMPUTED_MAX)
@@ -255,13 +274,22 @@ public final class HistoryAudit {
 
     /** Judges firm payments and the providers' losses, once. */
     public void end(long nowNanos) {
+        BitSet honest = new BitSet();
+        IntStream.range(0, nodes.count())
+                .filter(node -> nodes.ledger(node).isPresent())
+                .forEach(honest::set);
+        if (honest.isEmpty()) {
+            return;
+        }
+        Ruling found = dossier.judge(history(honest.nextSetBit(0)), honest);
+        ruling = found;
         Map<Integer, List<Earnings.Sale>> sales = earnings.all().stream()
                 .collect(Collectors.groupingBy(Earnings.Sale::provider, TreeMap::new, Collectors.toList()));
         for (int node = 0; node < nodes.count(); node++) {
             if (nodes.ledger(node).isPresent()) {
                 Set<Hash> lost = lostWithDisk.getOrDefault(node, Collections.emptySortedSet());
                 Set<Hash> unjudged = hasRecovered(node, lost) ? Collections.emptySortedSet() : lost;
-                Map<Hash, Long> excused = judgeFirmPayments(node, unjudged, nowNanos);
+                Map<Hash, Long> excused = judgeFirmPayments(node, unjudged, found, nowNanos);
                 for (List<Earnings.Sale> ofOneDisk : byDisk(node, sales.getOrDefault(node, List.of()), unjudged)) {
                     judgeLosses(node, ofOneDisk, lost, excused, nowNanos);
                 }
@@ -272,6 +300,7 @@ public final class HistoryAudit {
                 }
             }
         }
+        found.violations().forEach(violation -> firmness.expect(false, nowNanos, () -> violation));
     }
 
     /** Whether a node has regained all of its lost statements that an honest node holds. Until then its ledger proves no loss. */
@@ -293,17 +322,14 @@ public final class HistoryAudit {
     }
 
     /** Returns what is lost outside the assumptions, by payment. */
-    private Map<Hash, Long> judgeFirmPayments(int payee, Set<Hash> unjudged, long nowNanos) {
+    private Map<Hash, Long> judgeFirmPayments(int payee, Set<Hash> unjudged, Ruling found, long nowNanos) {
         Map<Hash, Long> excused = new LinkedHashMap<>();
-        History history = history(payee);
-        List<PeerId> witnesses = history.members().witnesses();
-        long liars = witnesses.stream().filter(witness -> !isFaultless(witness)).count();
-        boolean isGuaranteed = isHonest(history.members().steward()) && 3 * liars <= witnesses.size();
-        incomes[payee].judge(history.ledger(), (entry, lostMicros) -> {
+        incomes[payee].forEachFirm((entry, firm) -> {
             if (unjudged.contains(entry.id())) {
                 return;
             }
-            if (lostMicros > 0 && !isGuaranteed) {
+            long lostMicros = firm.lostMicros(history(payee).ledger());
+            if (lostMicros > 0 && found.explain(firm).isPresent()) {
                 excused.put(entry.id(), lostMicros);
             } else {
                 firmness.expect(
@@ -372,6 +398,12 @@ public final class HistoryAudit {
         return earnings.totals(histories, this::isHonest);
     }
 
+    /** Null before the {@link #end}. */
+    @Nullable
+    Ruling ruling() {
+        return ruling;
+    }
+
     /** From the arrival of a payment or lock at its payee until it was firm there. */
     public Tally secondsToFirm() {
         return secondsToFirm;
@@ -413,10 +445,6 @@ public final class HistoryAudit {
     private boolean isHonest(PeerId peer) {
         int node = nodes.node(peer);
         return node >= 0 && nodes.isHonest(node);
-    }
-
-    private boolean isFaultless(PeerId peer) {
-        return isHonest(peer) && !restoredNanos.containsKey(nodes.node(peer));
     }
 
     private LedgerNode ledger(int node) {

@@ -3,6 +3,7 @@ package io.omerta.sim.network.session.history;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Statement;
@@ -191,6 +192,13 @@ public final class HistoryWatch {
                 : "no two honest nodes were connected for long enough; increase \"duration\", or end the faults earlier";
     }
 
+    /** What waits in the end although no signature could end that. Other waits may only be young. */
+    public Optional<String> lastingWaits() {
+        return Optional.ofNullable(audit.ruling())
+                .filter(ruling -> ruling.waits().stream().anyMatch(Obstacle::needsForce))
+                .flatMap(ruling -> ruling.waitsInWords(audit::nameOf));
+    }
+
     /** How many different statements honest nodes have taken. */
     public int statements() {
         return statements.size();
@@ -199,7 +207,7 @@ public final class HistoryWatch {
     public List<Observation> observations() {
         BitSet running = running();
         List<History> histories = histories(running);
-        return List.of(
+        List<Observation> ofBooks = List.of(
                 new Observation(
                         "books.confirmed",
                         "honest earnings that count at every running node",
@@ -254,6 +262,8 @@ public final class HistoryWatch {
                         "earnings lost outside the assumptions of the guarantees",
                         "cr",
                         audit.notGuaranteedMicros() / 1e6));
+        return Stream.concat(ofBooks.stream(), Ruling.observations("books", audit.ruling()).stream())
+                .toList();
     }
 
     /** The fees of all entries that count, in the honest ledger that has the most. */

@@ -1,0 +1,298 @@
+package io.omerta.protocol.v3.node;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Choice;
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.fuzz.PlainSums;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.SignOff;
+import io.omerta.protocol.v3.ledger.Judge;
+import io.omerta.protocol.v3.ledger.Obstacle;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first four of seven members are the witnesses. */
+class TermsTest {
+    private final Club club = Clubs.of(7, 4);
+    private final Member steward = club.get(0);
+    private final Member payee = club.get(6);
+
+    private List<PeerId> ids(int... members) {
+        return IntStream.of(members).mapToObj(index -> club.get(index).id).toList();
+    }
+
+    private void gather(int... members) {
+        club.members.forEach(club::isolate);
+        club.linkAll(IntStream.of(members).mapToObj(club::get).toList());
+        club.run(Club.HOUR);
+    }
+
+    private Hash appoint(Member heir, List<PeerId> witnesses, boolean isForced) {
+        Hash term = heir.appoint(witnesses, isForced);
+        heir.neighbours().forEach(member -> member.follow(term));
+        club.run(Millis.MINUTE);
+        return term;
+    }
+
+    @Test
+    void newWitnessesTakeOverOnlyWhenTheOldOnesHaveSignedOff() {
+        Identity cheat = Clubs.funded(club, true);
+        Statement payment = cheat.author.payment(null, payee.id, 90, club.now());
+        gather(1, 2, 3);
+        club.get(1).tell(cheat.id, List.of(payment));
+        club.run(Millis.MINUTE);
+        assertTrue(club.get(1).firm().counts(payment.id()));
+
+        Hash term = steward.propose(ids(0, 4, 5, 6), false);
+        steward.tell(cheat.id, List.of(cheat.author.payment(null, cheat.id, 90, club.now())));
+        gather(0, 4, 5, 6);
+        assertNull(payee.firm().head(cheat.id));
+        assertEquals(new Obstacle(Obstacle.Kind.SIGN_OFFS, ids(1, 2, 3)), Obstacle.ofSignOffs(payee.history()));
+        assertThrows(IllegalStateException.class, () -> steward.propose(ids(0), false));
+
+        gather(0, 1, 2, 4, 5, 6);
+        assertEquals(term, payee.term().id());
+        assertEquals(90, payee.firm().paidMicros(payment.id()));
+    }
+
+    @Test
+    void aLongSignOffCountsOnlyWithAllItsBatchesAndAllThatTheyName() {
+        gather(1, 2);
+        for (int i = 0; i < Reader.IDS_MAX + 1; i++) {
+            club.get(1).pay(payee, 1);
+        }
+        club.run(Club.HOUR);
+        Hash term = steward.propose(ids(0, 4, 5, 6), false);
+        Member.Backup before = payee.backup();
+        gather(0, 1, 2);
+        club.members.forEach(club::isolate);
+
+        List<Statement> all = PlainSums.statements(steward);
+        List<Statement> batches = all.stream()
+                .filter(statement -> steward.history().fact(statement.id()) instanceof SignOff off
+                        && off.witness().equals(club.get(1).id))
+                .toList();
+        assertEquals(3, batches.size());
+        Statement lastPayment = steward.node()
+                .archive()
+                .statement(requireNonNull(steward.ledger().head(club.get(1).id)));
+        for (Statement withheld : List.of(batches.get(0), batches.get(1), batches.get(2), lastPayment)) {
+            payee.restore(before);
+            payee.tell(
+                    steward.id,
+                    all.stream()
+                            .filter(statement -> !statement.equals(withheld))
+                            .toList());
+            assertNotEquals(term, payee.term().id());
+            payee.tell(steward.id, List.of(withheld));
+            assertEquals(term, payee.term().id());
+        }
+        gather(0, 4, 5, 6);
+        assertEquals(Club.GRANT + Reader.IDS_MAX + 1, payee.firm().balanceMicros(payee.id));
+    }
+
+    @Test
+    void anAppointeeThatHasMissedAnAdmissionPinsItAllTheSame() {
+        gather(0, 1, 2, 3, 6);
+        Identity late = Clubs.funded(club, true);
+        Statement payment = payee.submit(late.author.payment(null, payee.id, 60, club.now()));
+        club.run(2 * Millis.DAY);
+
+        Hash term = club.get(4).appoint(ids(4, 1, 2, 3), false);
+        IntStream.of(1, 2, 3, 6).forEach(index -> club.get(index).follow(term));
+        gather(1, 2, 3, 4, 6);
+
+        assertEquals(club.get(4).id, payee.history().members().steward());
+        assertEquals(60, payee.firm().paidMicros(payment.id()));
+    }
+
+    @Test
+    void aForcedAppointmentCancelsWhatItsSignerLackedAndAnotherAdmissionBringsThePaymentBack() {
+        gather(0, 1, 2, 3, 6);
+        Identity late = Clubs.funded(club, true);
+        Statement payment = payee.submit(late.author.payment(null, payee.id, 60, club.now()));
+        club.run(Millis.MINUTE);
+        List<Judge.Decision> decisions = Judge.decisions(payee.history());
+
+        payee.follow(club.get(4).appoint(ids(4), true));
+        gather(4, 6);
+        assertEquals(0, payee.ledger().paidMicros(payment.id()));
+        Hash cancelled = payee.history().roll().cancelled().getFirst().id();
+        payee.tell(club.get(1).id, PlainSums.statements(club.get(1)));
+        assertEquals(Map.of(cancelled, Judge.Cause.FORCED), new Judge(payee.history()).overturned(decisions));
+
+        club.get(4).admit(late.id);
+        club.run(Millis.MINUTE);
+        assertEquals(60, payee.firm().paidMicros(payment.id()));
+    }
+
+    @Test
+    void anOwnerCanTellThatAnInviteIsFromBeforeTheAppointmentThatItFollows() {
+        Hash handover = steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Millis.MINUTE);
+        gather(0, 2, 3);
+        Hash appointment = appoint(club.get(2), ids(2, 0, 3, 4), false);
+        Office office = steward.office();
+
+        assertTrue(office.goesBack(steward.choice(null)) && office.goesBack(steward.choice(handover)));
+        assertFalse(office.goesBack(steward.choice(appointment)));
+        assertFalse(payee.office().goesBack(payee.choice(appointment)));
+        assertFalse(office.goesBack(Choice.of(new Appointment(payee.id, "another network"))));
+    }
+
+    @Test
+    void anOpeningThatOmitsWhatTheSignOffsNameIsAProofAgainstItsSteward() {
+        Identity successor = Clubs.funded(club, true);
+        Hash admission = steward.history().roll().acts().iterator().next().id();
+        Hash term = steward.propose(List.of(successor.id), false);
+        club.run(Millis.MINUTE);
+
+        steward.submit(successor.author.opening(term, List.of(), Fact.Needs.NONE));
+
+        assertEquals(
+                Map.of(admission, Judge.Cause.STEWARD),
+                new Judge(steward.history())
+                        .overturned(List.of(new Judge.Decision(
+                                admission, Clubs.list(steward).id()))));
+    }
+
+    @Test
+    void aSignOffNamesTheLastOpeningAlsoWhileThePresentStewardHasNone() {
+        club.get(1).run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
+        steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Millis.MINUTE);
+        club.isolate(club.get(4));
+        club.get(1).run(node -> node.abstain(Set.of(), club.now()));
+        club.run(Millis.MINUTE);
+        Hash opening =
+                steward.history().offices().openings(steward.term()).getFirst().id();
+        club.get(4).run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
+        steward.follow(club.get(4).appoint(ids(4, 0), true));
+        club.meet(steward, club.get(4));
+
+        assertEquals(club.get(4).id, steward.term().steward());
+        assertTrue(Known.needs(steward.history()).offices().contains(opening));
+    }
+
+    @Test
+    void aNewcomerAfterAnAppointmentAndAHandoverCatchesUpFromNeighboursThatItDoesNotListYet() {
+        Member neighbour = club.join(club.identity(), steward.id);
+        gather(1, 2, 3, 4);
+        Member heir = club.get(4);
+        appoint(heir, ids(4, 1, 2, 3), false);
+        for (int i = 0; i < 2 * Intake.UNLISTED_DAILY_MAX; i++) {
+            heir.admit(club.identity().id);
+            heir.submit(heir.identity.author.payment(null, payee.id, i, club.now()));
+        }
+        club.run(Club.HOUR);
+        heir.propose(ids(1, 4, 2, 3), false);
+        club.run(Club.HOUR);
+        club.get(1).admit(neighbour.id);
+        Choice invite = requireNonNull(
+                        club.get(2).node().memberships().present().choice())
+                .at(0);
+        neighbour.run(node -> node.office().follow(invite, club.now()));
+        club.meet(neighbour, club.get(1));
+
+        Member newcomer = club.join(club.identity(), steward.id);
+        newcomer.run(node -> node.office().follow(invite, club.now()));
+        club.link(newcomer, neighbour);
+        club.run(Millis.MINUTE);
+
+        assertEquals(heir.term(), newcomer.term());
+        assertEquals(heir.history().roll().listed(), newcomer.history().roll().listed());
+        assertEquals(PlainSums.balances(heir.firm()), PlainSums.balances(newcomer.firm()));
+    }
+
+    @Test
+    void aNewcomerThatHearsTheFoundersForkFirstStillComesUnderTheStewardOfItsInvite() {
+        Statement list = Clubs.list(steward);
+        Hash handover = steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Millis.MINUTE);
+        Choice invite =
+                requireNonNull(payee.node().memberships().present().choice()).at(0);
+        Member newcomer = club.join(club.identity(), steward.id);
+        newcomer.run(node -> node.office().follow(invite, club.now()));
+
+        Author founder = steward.identity.author;
+        Statement longer = founder.term(list.id(), ids(0), true, null, List.of(), Fact.Needs.NONE);
+        newcomer.tell(
+                steward.id,
+                List.of(list, longer, founder.term(longer.id(), ids(5), true, null, List.of(), Fact.Needs.NONE)));
+        club.meet(newcomer, payee);
+
+        assertEquals(handover, newcomer.term().id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void floodsOfTermsFollowsAndSignOffsDelayNoPaymentAndTakeNoHeap(boolean isListed) {
+        Identity flooder = Clubs.funded(club, isListed);
+        Member target = club.get(1);
+        Hash first = target.term().id();
+        flood(flooder, target, 1);
+        club.run(Club.HOUR);
+        List<Integer> rows = rows();
+
+        flood(flooder, target, 100);
+        club.run(10 * Millis.SECOND);
+        assertEquals(rows, rows());
+        assertEquals(isListed ? 101 : 0, Clubs.count(payee, Kind.MEMBER_LIST) - 1);
+        Hash payment = club.get(5).pay(payee, 1);
+        club.run(2 * Millis.SECOND);
+
+        assertTrue(payee.firm().counts(payment));
+        for (Member member : club.members) {
+            assertEquals(first, member.term().id());
+            assertEquals(List.of(), member.history().offices().signOffsIn(member.term()));
+        }
+    }
+
+    private void flood(Identity flooder, Member target, int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            Identity free = club.identity();
+            Statement list = free.firstList(List.of(), List.of(free.id));
+            List<Statement> flood = new ArrayList<>(List.of(list));
+            for (Hash previous : List.of(target.term().id(), list.id())) {
+                Statement term = free.author.term(
+                        previous, List.of(free.id), round % 2 == 0, null, List.of(steward.id), Fact.Needs.NONE);
+                List<Hash> unknown = List.of(free.author.before(null));
+                flood.addAll(List.of(
+                        term,
+                        free.author.follow(term.id(), club.now()),
+                        free.author.signOff(term.id(), List.of(), true, Fact.Needs.NONE),
+                        flooder.author.signOff(term.id(), unknown, true, Fact.Needs.NONE),
+                        free.author.opening(term.id(), unknown, new Fact.Needs(List.of(), unknown))));
+            }
+            target.tell(flooder.id, flood);
+        }
+    }
+
+    private List<Integer> rows() {
+        // A digest writes the index's pending keys out.
+        club.members.forEach(member -> member.node().archive().digest());
+        return club.members.stream().map(member -> member.store().summaryRows()).toList();
+    }
+}
