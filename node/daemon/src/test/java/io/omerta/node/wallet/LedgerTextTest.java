@@ -61,7 +61,7 @@ class LedgerTextTest {
                 lags,
                 Optional.empty(),
                 false,
-                new Obstacle(Obstacle.Kind.SIGN_OFFS, List.of()),
+                new Obstacle(Obstacle.Kind.SIGN_OFFS, term.witnesses()),
                 0,
                 List.of(),
                 List.of(),
