@@ -4,6 +4,7 @@ import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -19,6 +20,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What one node has learnt from the inputs of its own machines. It is given nothing else. */
@@ -124,6 +126,10 @@ final class NodeKnowledge {
             if (fact != null) {
                 facts.put(variables.get(slot).name(), fact);
             }
+        }
+        // A rental that has asked for no credit is an ordinary one, and its owner is not told of detaching.
+        if (key.transaction().equals(ShippedTransactions.METERING.id()) && Objects.equals(facts.get("wanted"), "0")) {
+            facts.keySet().removeAll(List.of("detached", "cost_max", "wanted", "credit", "missed", "witnessed"));
         }
         return new Activity(
                 labelOf(key.session()), stateOf(key, machine), machine.state().description(), facts, reason);
