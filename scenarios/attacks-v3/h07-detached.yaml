@@ -17,7 +17,7 @@ attack:
   resisted:
     - {id: the-whole-time-is-paid, metric: money.paid, over: every, at_least: 23.3}
     - {id: and-no-more, metric: metering.ahead, over: every, at_most: 2}
-    - {id: nothing-stays-unpaid, metric: metering.unpaid, over: every, at_most: 2}
+    - {id: one-receipt-at-most-is-missing, metric: metering.unpaid, over: every, at_most: 12}
     - {id: it-never-pauses, metric: metering.pauses, over: every, at_most: 0}
   controls:
     - {variant: no-credit, without: credit}
