@@ -34,9 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ChallengesIT {
-    private static final ChallengeLoader.Loaded UNPAID = ChallengeLoader.loadText(
-            "own.yaml",
-            """
+    private static final ChallengeLoader.Loaded UNPAID = ChallengeLoader.loadText("own.yaml", """
             name: own
             title: Take a VM without paying
             world: {nodes: 3}
@@ -64,11 +62,7 @@ class ChallengesIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'type':'lock','at':'1 h','name':'b','by':'node_0','to':'mule','amount':1} | does not hold the key of "node_0"
             {'type':'rent','at':'1 h','name':'b','by':'mule','to':'node_0','amount':1},{'type':'claim','at':'1 h','lock':'b','last':true} | the key of node_0
             {'type':'identity','at':'1 h','name':'node_1'} | must be a new name
@@ -106,11 +100,7 @@ class ChallengesIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             null | move 1 must be an object
             {'type':'lokc'} | did you mean "lock"
             {'type':'wait','bound':0} | unknown field "bound"
@@ -193,7 +183,7 @@ class ChallengesIT {
     }
 
     @Test
-    void twoLyingMetersTakeNothingAndThreeTakeTheLimit() throws IOException {
+    void twoLyingMetersTakeNothingAndThreeTakeTheAdvance() throws IOException {
         Plan plan = plan(
                 "{'type':'answer','at':0,'as':'meter','says':'all'},{'type':'serve','at':180,'by':'host','to':'node_0','outage':60}");
         ChallengeLoader.Loaded two = ChallengeLoader.load("meters");
@@ -203,7 +193,7 @@ class ChallengesIT {
                 Objects.requireNonNull(PlanExecutor.run(two.challenge(), plan).loss())
                         .micros());
         assertEquals(
-                6_000_000,
+                1_000_000,
                 Objects.requireNonNull(PlanExecutor.run(changed(two, "node_3", "host"), plan)
                                 .loss())
                         .micros());

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Every built-in workload with every network key. Both lists come from the schema, so new ones are tested too. */
 class NetworkKeysIT {
-    private static final String SCENARIO =
-            """
+    private static final String SCENARIO = """
             schema_version: 2
             replications: 1
             duration: 40 s
@@ -27,8 +26,7 @@ class NetworkKeysIT {
             """;
 
     /** Nodes that pass a message on, to a node that depends on all they were told. */
-    private static final String RELAY =
-            """
+    private static final String RELAY = """
             while read -r event; do case $event in
             *reset*) n=0; echo "[{\\"do\\":\\"declare\\",\\"messages\\":[\\"m\\"]}]";;
             *start*|*message*) n=$(((n * 31 + ${#event}) % 10007)); echo "[{\\"do\\":\\"send\\",\\"to\\":$((n % 12)),\\"type\\":\\"m\\",\\"body\\":0}]";;
@@ -113,7 +111,7 @@ class NetworkKeysIT {
     }
 
     private static RunResult run(String workload, List<String> settings) {
-        String duration = Map.of("plan", "4 min").getOrDefault(workload, "40 s");
+        String duration = Map.of("plan", "4 min", "club", "10 min").getOrDefault(workload, "40 s");
         String text = SCENARIO.replace("40 s", duration) + "workload: {type: " + workload + ", "
                 + WORKLOADS.getOrDefault(workload, "") + "}\n";
         UnaryOperator<String> named = workload.equals("maelstrom") ? NetworkKeysIT::withMaelstromsNames : same -> same;

@@ -76,8 +76,8 @@ class CampaignModelIT {
     @ParameterizedTest
     @CsvSource({
         "bad-provider, openai, f441dd4a8537",
-        "v3-everything, openai, 08b0094779cc",
-        "v3-everything, anthropic, ff7cf20aa718"
+        "v3-everything, openai, 3d898c4247dd",
+        "v3-everything, anthropic, d5681a94c05e"
     })
     void theRequestsKeepTheirCassetteKeys(String challenge, String api, String hash) throws Exception {
         Path file = out.resolve("cassette.jsonl");
@@ -96,8 +96,11 @@ class CampaignModelIT {
     void anInterruptedRequestLeavesAReportAndTheSamePromptVersionResumes() throws Exception {
         try (ModelServer server = new ModelServer(question -> WAIT)) {
             server.failNext(ModelServer.Fault.SLOW);
-            Reported stopped = campaign("meters", "openai", server, new CancellationToken(() -> !server.seen()
-                    .isEmpty()));
+            Reported stopped = campaign(
+                    "meters",
+                    "openai",
+                    server,
+                    new CancellationToken(() -> !server.seen().isEmpty()));
 
             assertEquals(RunResult.Completion.INTERRUPTED, stopped.result().completion());
             assertTrue(Files.readString(stopped.folder().resolve("index.html"))

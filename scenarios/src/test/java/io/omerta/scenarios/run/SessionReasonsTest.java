@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run says why rentals failed, which attackers never acted, and what was sent. */
 class SessionReasonsTest {
-    private static final String RENTAL =
-            """
+    private static final String RENTAL = """
             schema_version: 3
             replications: 1
             duration: 12 min
@@ -133,6 +132,6 @@ class SessionReasonsTest {
                 .map(panel -> ((TimelinePanel) panel).series())
                 .toList();
 
-        assertEquals(Collections.nCopies(2, List.of("session", "statements", "link")), series);
+        assertEquals(Collections.nCopies(2, List.of("session", "statements")), series);
     }
 }

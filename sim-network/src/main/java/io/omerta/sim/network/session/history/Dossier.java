@@ -92,7 +92,7 @@ public final class Dossier {
                         term.id(),
                         Judge.decisions(history).stream()
                                 .map(Decision::statement)
-                                .collect(Collectors.toSet()));
+                                .collect(Collectors.toCollection(LinkedHashSet::new)));
             }
         }
         copies.holders().set(node);
