@@ -224,7 +224,11 @@ class HttpIT {
 
     @Test
     void aPlainServerAtAnHttpsAddressIsNamed() throws IOException {
-        String server = serve(client -> client.getOutputStream().write(OK.getBytes(UTF_8)));
+        String server = serve(client -> {
+            // A server answers only what it has begun to read.
+            assertTrue(client.getInputStream().read() >= 0);
+            client.getOutputStream().write(OK.getBytes(UTF_8));
+        });
         assertRefusedAtOnce("does not speak TLS", get("https://" + server));
     }
 

@@ -99,7 +99,7 @@ class TaskScriptTest {
         String said = run(TaskScriptTrial.of("a", "yes | head -n 1").result(FIRST));
 
         assertEquals("omerta 141 2 0\ny\n", said);
-        assertTrue(new Symptoms(141, List.of()).problem().contains("(COMMAND || true) | head"));
+        assertTrue(new Symptoms(141, List.of()).problem().contains("(COMMAND || [ $? = 141 ]) | head"));
     }
 
     @Test
