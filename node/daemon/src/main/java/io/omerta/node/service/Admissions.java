@@ -32,17 +32,13 @@ final class Admissions {
         this.ledger = node.ledger();
     }
 
-    /**
-     * The founder signs the first member list and its own admission, which follow from the terms alone. A restored one first hears a peer:
-     * its network may have later lists of release 0.5, which a term on the first would end.
-     */
+    /** The founder signs the first member list and its own admission, which follow from the terms alone. */
     void found() {
         NetworkTerms terms = node.peer().terms();
         Membership list = members.membership();
         if (list.list() == null
                 && members.isSteward(list)
-                && list.appointment().filter(terms::wasCreatedBy).isPresent()
-                && !ledger.read(own -> own.node().office().isRestoring())) {
+                && list.appointment().filter(terms::wasCreatedBy).isPresent()) {
             members.command(new MemberCommand.SetGrant(terms.grantMicros()));
         }
     }

@@ -66,7 +66,7 @@ final class NodeMembers {
     /** @throws NodeRefusedException starting with the outcome, if this node cannot act as the steward now */
     void requireOffice(String outcome) {
         node.access().requireIn();
-        node.admissions().found(); // a restore may have kept it from that at the start
+
         obstacle(membership()).ifPresent(why -> {
             throw new NodeRefusedException(outcome + ", because " + why);
         });

@@ -258,6 +258,9 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                         ? " Admissions, removals and seals of " + name(steward())
                                 + " that this node has not received are cancelled."
                         : "")
+                + (report.isRestoring() && report.present().previous() == null
+                        ? " Member lists of release 0.5 that this restored node has not received count no more, so their members must be admitted again."
+                        : "")
                 + " The history shows the forced term for good";
     }
 
