@@ -12,6 +12,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.ProviderRecords;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
@@ -98,6 +99,15 @@ class MemberListFoldersIT {
                     // Its rental has ended with the import.
                     job.remove(
                             List.of("waiting", "running", "machines", "machines_coming", "settled", "credits_at_most"));
+                }
+                if (job.has("credits_at_most")) {
+                    // A limit now counts the fees of locks too.
+                    long feesMicros =
+                            Amount.micros(today.get(i).path("credits_fees").asText());
+                    job.put(
+                            "credits_at_most",
+                            Amount.text(
+                                    Amount.micros(job.path("credits_at_most").asText()) + feesMicros));
                 }
                 job.withObjectProperty("filter").remove("exclude_ignored"); // what Git ignores stays home in every job
                 StoredFolders.assertHas(job, today.get(i), "job " + i);

@@ -202,7 +202,7 @@ class JobFilesIT {
         fleet.endMillis = System.currentTimeMillis() + 600_000;
         start(1, WAIT, "{}");
         await(() -> says("more time would exceed --sum"));
-        assertEquals(List.of(3_600L, 1_738L), List.copyOf(fleet.extensions));
+        assertEquals(List.of(3_600L, 1_727L), List.copyOf(fleet.extensions));
         assertTrue(fleet.spentMicros() <= sum);
     }
 
