@@ -77,18 +77,29 @@ class StoredRunsIT {
     }
 
     @Test
-    void sessionsOfThePresentProtocolKeepTheirMetricsAndAReplaySaysWhyTheTraceDiffers() throws Exception {
+    void sessionsOfThePresentProtocolKeepTheirOutcomesAndAReplaySaysWhyTheTraceDiffers() throws Exception {
         Path run = copyOf("9a313360e").resolve("rental");
 
-        assertTrue(omerta(4, "replay", run.toString()).contains("the timers of a node have other numbers"));
+        assertTrue(omerta(4, "replay", run.toString()).contains("members and offices travel as statements"));
 
         omerta(0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
         Map<String, List<Double>> stored = metrics(run);
-        stored.keySet().removeIf(name -> RemovedNames.named(RemovedNames.Kind.METRIC, name)
-                .isPresent());
+        stored.keySet()
+                .removeIf(name ->
+                        RemovedNames.named(RemovedNames.Kind.METRIC, name).isPresent());
         Map<String, List<Double>> today = metrics(folder.resolve("out/latest"));
         today.keySet().retainAll(stored.keySet());
-        assertTrue(stored.containsKey("money.paid"));
+        assertEquals(List.of(0.0, 0.0), today.get("traffic.messages.link"));
+        // Without those frames the others draw other delays, so a rental may be one second longer or shorter.
+        for (int i = 0; i < 2; i++) {
+            assertEquals(
+                    stored.get("money.paid").get(i), today.get("money.paid").get(i), 0.000_279);
+        }
+        String byDelays = "(network|traffic|statements)\\..*|run.events|books.time_to_firm|locks.(median|p99)"
+                + "|metering.(first_second|unpaid)|money.(hours|paid)";
+        stored.keySet().removeIf(name -> name.matches(byDelays));
+        today.keySet().retainAll(stored.keySet());
+        assertTrue(stored.containsKey("money.supply"));
         assertEquals(stored, today);
     }
 

@@ -59,7 +59,7 @@ public final class ModelChanges {
                     scenario -> scenario.mesh().workload() instanceof PlanSpec
                             || scenario.mesh().workload() instanceof SessionsSpec
                             || scenario.mesh().workload() instanceof ClubSpec,
-                    "the timers of a node have other numbers, which changes traces and no metric"));
+                    "members and offices travel as statements, which changes traces, traffic and delays"));
 
     private ModelChanges() {}
 
