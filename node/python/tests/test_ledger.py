@@ -80,7 +80,12 @@ def two_terms(*statements):
         "fee": 0,
         "members": {"steward": "ann", "witnesses": second["witnesses"], "max_grant": 100, "pinned": []},
         "terms": [first, second],
-        "statements": [{"type": "member-list"} | first, {"type": "term", "needs": ["list"]} | second, grant, *statements],
+        "statements": [
+            {"type": "member-list"} | first,
+            {"type": "term", "needs": ["list"]} | second,
+            grant,
+            *statements,
+        ],
     }
 
 

@@ -45,7 +45,7 @@ class _Witnesses:
 
     def __init__(self, history: Json) -> None:
         statements = {s["id"]: s for s in history["statements"] if _is_known(s)}
-        self.terms = history.get("terms") or [{"prev": None, "witnesses": history["members"]["witnesses"]}]
+        self.terms: list[Json] = history.get("terms") or [{"prev": None, "witnesses": history["members"]["witnesses"]}]
         self._votes: defaultdict[str, set[tuple[str, str | None]]] = defaultdict(set)
         self._signed_off: defaultdict[str, set[str]] = defaultdict(set)
         for s in _complete(statements):
