@@ -115,6 +115,11 @@ class ExpelIT {
     @Test
     void aLaptopAndAnOldBackupFollowTwoKeyChangesAndAHandoverByThemselves() throws Exception {
         found("bob", "lap", "eve");
+        // Otherwise the handover would wait for the laptop, unless Eve signs off in the moment before she is cut off.
+        network.run("ann", "witnesses", network.key("ann")).succeeded();
+        network.await(
+                "one witness",
+                () -> network.ask("bob", "witnesses").path("witnesses").size() == 1);
         String backup = temporary.resolve("backup").toString();
         network.run("lap", "backup", backup).succeeded();
         network.stop("lap");
@@ -239,7 +244,7 @@ class ExpelIT {
         assertTrue(
                 network.run("ann", "expel", "--drop-unlisted").field("dropped").contains(network.shortId("guest")));
         awaitKeyOf("ann", "bob");
-        await("guest", "troubles", "omerta node rekey INVITE");
+        await("guest", "troubles", "omerta node rekey -");
         network.run("guest", "rekey", leaked).refused("revoked");
         network.create("thief", "join", leaked);
         NodeFolder thief = network.folder("thief");

@@ -39,12 +39,12 @@ record WayOut(LocalNetwork network, String warning, String runner, List<String> 
         return followWith("");
     }
 
-    /** @param invite takes the place of INVITE */
+    /** @param invite takes the place of "-", since these commands share their standard input with the test */
     LocalNetwork.Result followWith(String invite) {
         LocalNetwork.Result result = network.run(
                 "node",
                 runner,
-                words.stream().map(word -> word.replace("INVITE", invite)).toList());
+                words.stream().map(word -> word.equals("-") ? invite : word).toList());
         assertEquals(0, result.status(), warning + "\n" + result.err());
         assertEquals(words.contains("--force"), result.err().startsWith("warning: a forced term"), result.err());
         return result;

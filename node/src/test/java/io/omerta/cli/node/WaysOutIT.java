@@ -107,9 +107,17 @@ class WaysOutIT {
                 .follow();
 
         awaitListed("bob", "cat", "dan");
+        network.await(
+                "dan has the new key",
+                () -> network.folder("dan").network().equals(network.folder("bob").network()));
         network.launch("eve");
         network.awaitWarning("eve", "another term");
-        assertEquals("0", network.run("eve", "status").field("peers connected"));
+        for (String member : List.of("bob", "dan")) {
+            assertEquals("1", network.run(member, "status").field("peers connected"));
+        }
+        network.await(
+                "eve's links have ended",
+                () -> network.ask("eve", "status").path("peers_connected").asInt() == 0);
         network.stop("eve");
         network.start("cat");
         WayOut.of(network, "cat", "another term").followWith(network.invite("dan"));
@@ -157,6 +165,18 @@ class WaysOutIT {
         network.run("bob", "rekey").refused("sign off only once", "omerta node rekey --force");
         WayOut.of(network, "bob", "If they have left for good").follow();
         payFirmly("ann", "bob", 5, "325");
+    }
+
+    @Test
+    void anExpelledWitnessIsReplacedOnceAThirdSignOffComes() throws Exception {
+        network.foundWith("ann", "bob", "lap", "eve");
+        network.stopAll("lap", "eve");
+
+        String wait = network.run("ann", "expel", network.key("eve")).field("waiting");
+
+        assertTrue(wait.contains(network.shortId("lap")), wait);
+        network.start("lap");
+        payFirmly("lap", "bob", 5, "325");
     }
 
     @Test

@@ -27,7 +27,7 @@ final class BaseWatch {
     private static final int STEPS_BETWEEN_TRIES = 10;
 
     private static final String REKEY =
-            "Agree on a member, which runs \"omerta node rekey\"; the others run \"omerta node rekey INVITE\" with its invite";
+            "Agree on a member, which runs \"omerta node rekey\"; the others run \"omerta node rekey -\" with its invite";
 
     private final RunningNode node;
     private final EventLog log;
@@ -130,7 +130,7 @@ final class BaseWatch {
         List<PeerId> switched = node.neighbourTerms().withBase();
         if (!switched.isEmpty()) {
             return "the member list of " + members.names(switched)
-                    + ", who have a base. If that does not come, run \"omerta node rekey INVITE\" with an invite from one of them";
+                    + ", who have a base. If that does not come, run \"omerta node rekey -\" with an invite from one of them";
         } else if (list.steward().isEmpty()) {
             return "a steward, since the network has none. " + REKEY;
         } else if (!members.isSteward(list)) {

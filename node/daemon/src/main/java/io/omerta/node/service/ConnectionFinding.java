@@ -74,7 +74,7 @@ public record ConnectionFinding(String what, String detail, String remedy) {
             case NO_HANDSHAKE -> member(
                     start
                             + "Something accepts TCP there, but it is another program, another member or a node with another network key",
-                    "check the address and both clocks; after a change of key, get a new invite and run \"omerta node rekey INVITE\"");
+                    "check the address and both clocks; after a change of key, get a new invite and run \"omerta node rekey -\"");
             case PORT_CLOSED -> member(
                     start + "The port is closed: the node is stopped, or its router does not forward the port",
                     reach());

@@ -251,7 +251,7 @@ final class FolderImport {
         return new NodeRefusedException(
                 what
                         + ". It cannot be imported, and stays as it is. Restore a backup into a new folder, or else this node's keys: "
-                        + "\"omerta node restore " + folder.root() + " --data NEW --invite INVITE\"",
+                        + "\"omerta node restore " + folder.root() + " --data NEW --invite -\"",
                 cause);
     }
 

@@ -291,7 +291,7 @@ final class NetworkAccess implements AutoCloseable {
                         : "this node's invite was revoked before it was admitted")
                 + ", so it trades with nobody. It keeps its money. To return, ask the steward "
                 + node.names().text(state.list().steward().orElseThrow())
-                + " to admit it, or run \"omerta node rekey INVITE\" with a new invite";
+                + " to admit it, or run \"omerta node rekey -\" with a new invite";
     }
 
     /** Why money that is locked for a peer would not reach it. */
@@ -317,7 +317,7 @@ final class NetworkAccess implements AutoCloseable {
             warnings.add(
                     "members that run release 0.5 or follow another steward still accept a former network key, so expelled members can trade through them: "
                             + members.names(behind)
-                            + ". Each must upgrade, or run \"omerta node rekey INVITE\" with a new invite");
+                            + ". Each must upgrade, or run \"omerta node rekey -\" with a new invite");
         }
         warnOfRefusals(now).ifPresent(warnings::add);
         List<PeerId> returned =

@@ -28,7 +28,7 @@ final class NodeMembers {
     private static final long POLL_NANOS = 20_000_000;
 
     private static final String NO_STEWARD =
-            "this node follows no steward; \"omerta node rekey\" appoints one, and \"omerta node rekey INVITE\" takes an invite's";
+            "this node follows no steward; \"omerta node rekey\" appoints one, and \"omerta node rekey -\" takes an invite's";
 
     private final RunningNode node;
 

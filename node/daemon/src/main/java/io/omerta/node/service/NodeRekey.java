@@ -77,7 +77,7 @@ final class NodeRekey {
         if (keys.areChanging()) {
             details.put(
                     "next",
-                    "send an invite to each member that stays, for \"omerta node rekey INVITE\"; then each runs \"omerta node rekey done\"");
+                    "send an invite to each member that stays, for \"omerta node rekey -\"; then each runs \"omerta node rekey done\"");
         }
         return JSON.createObjectNode()
                 .put("network", node.folder().network().networkId())
@@ -152,7 +152,7 @@ final class NodeRekey {
                         node.names().text(former.steward().orElseThrow())
                                 + ", the former steward; \"omerta node admit\" lets it back in")
                 .put("members", "the others stay listed and get the new key; \"omerta node expel PEER\" excludes one")
-                .put("next", "send an invite to each member, for \"omerta node rekey INVITE\"");
+                .put("next", "send an invite to each member, for \"omerta node rekey -\"");
     }
 
     /** A network without a ledger or member list has no witnesses to ask. Its list may be a thief's, so only a steward keeps the members. */

@@ -17,10 +17,10 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
     private static final int NAMED_MAX = 10;
 
     private static final String APPOINT =
-            "agree on a member that runs \"omerta node rekey%s\"; the others then run \"omerta node rekey INVITE\" with its invite";
+            "agree on a member that runs \"omerta node rekey%s\"; the others then run \"omerta node rekey -\" with its invite";
 
     private static final String AGREE =
-            "Ask the members who the steward is. Whoever follows the wrong one runs \"omerta node rekey INVITE\" with an invite from the right one";
+            "Ask the members who the steward is. Whoever follows the wrong one runs \"omerta node rekey -\" with an invite from the right one";
 
     /** None while all is well. */
     public List<StatusLine> lines() {
@@ -85,15 +85,15 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
             if (!report.isNextAccepted()) {
                 return "the witnesses have signed off for the appointment of " + name(next.steward())
                         + ", which this node does not follow, so nothing becomes firm here. If the members have agreed on it, run"
-                        + " \"omerta node rekey INVITE\" with its invite. If not: "
+                        + " \"omerta node rekey -\" with its invite. If not: "
                         + stewardRuns("omerta node witnesses --force");
             } else if (!next.signer().equals(steward())) {
                 return "the appointment of " + name(next.steward()) + " waits for " + missing
                         + ", until over two thirds of the witnesses have run"
-                        + " \"omerta node rekey INVITE\" with its invite. If too many have left for good: "
+                        + " \"omerta node rekey -\" with its invite. If too many have left for good: "
                         + runs(next.steward(), "omerta node rekey --force")
                         + ". To keep the steward " + name(steward())
-                        + " instead, run \"omerta node rekey INVITE\" with an invite from it";
+                        + " instead, run \"omerta node rekey -\" with an invite from it";
             }
             String change = next.steward().equals(steward())
                     ? "the change of witnesses to " + named(next.witnesses())
@@ -130,7 +130,7 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                 : Optional.of(
                         "these witnesses have signed off for an appointment that this node does not follow, and testify no more: "
                                 + named(gone)
-                                + ". If the members have agreed on it, run \"omerta node rekey INVITE\" with the new steward's invite. If not: "
+                                + ". If the members have agreed on it, run \"omerta node rekey -\" with the new steward's invite. If not: "
                                 + stewardRuns("omerta node witnesses --replace " + ids(gone)));
     }
 

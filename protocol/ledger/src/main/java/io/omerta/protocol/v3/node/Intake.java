@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -36,6 +37,9 @@ import java.util.function.Predicate;
 final class Intake {
     /** What all unlisted neighbours together may bring in a day, besides what is harmless. */
     static final int UNLISTED_DAILY_MAX = 64;
+
+    /** The same for the offices that may lead to an invite's term: two for each member of a full network. */
+    static final int NEWCOMER_DAILY_MAX = 2 * MemberList.MEMBERS_MAX;
 
     /** Of the waiting statements of one sender. A listed one has room for a day's seals. */
     static final int LISTED_WAITING_BYTES = 1 << 20;
@@ -175,9 +179,8 @@ final class Intake {
         }
         long today = Math.floorDiv(nowMillis, Millis.DAY);
         boolean isRationed = !isTrusted(guest.from()) && !isOwn(statement, fact) && !isHarmless(fact);
-        // A member list can be two thousand times as long as a payment.
         if (isRationed
-                && (fact instanceof Roster || takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX)
+                && takenFromUnlisted.getOrDefault(today, 0) >= dailyMax(fact)
                 && network.ledger().has(Rule.UNLISTED_LIMIT)) {
             return refused(Refusal.UNLISTED);
         }
@@ -272,10 +275,22 @@ final class Intake {
         }
         if (fact instanceof StewardAct act) {
             return act.steward().equals(history.members().steward())
-                    || act.steward().equals(terms.members().steward())
-                    || (act.isWitnessed() && lacksChosenTerm());
+                    || act.steward().equals(terms.members().steward());
         }
-        return terms.matters((OfOffice) fact) || (!(fact instanceof Follow) && lacksChosenTerm());
+        return terms.matters((OfOffice) fact);
+    }
+
+    private int dailyMax(Fact fact) {
+        boolean mayLeadToTerm = switch (fact) {
+            case Roster list -> list.origin().equals(history.follows().origin());
+            case StewardAct act -> act.isWitnessed();
+            default -> fact instanceof OfOffice && !(fact instanceof Follow);
+        };
+        if (mayLeadToTerm && lacksChosenTerm()) {
+            return NEWCOMER_DAILY_MAX;
+        }
+        // A member list can be two thousand times as long as a payment.
+        return fact instanceof Roster ? 0 : UNLISTED_DAILY_MAX;
     }
 
     /** A newcomer cannot tell the offices that lead to its invite's term from others until that has arrived. */

@@ -7,7 +7,6 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +72,7 @@ final class Restore {
                 .toList();
     }
 
-    /** A peer has sent all that it has. A steward goes on counting, since it may yet learn that it is the sole witness. */
+    /** A peer has sent all that it has. Every node goes on counting, since a later peer may show that it is the sole witness. */
     void answered(PeerId peer) {
         if (!isOn()) {
             return;
@@ -83,7 +82,7 @@ final class Restore {
         if (history.roll().isListed(peer) || peers.containsKey(peer)) {
             peers.put(peer, HEARD);
         }
-        if (!Objects.equals(self, history.roll().steward()) || awaited().isEmpty()) {
+        if (awaited().isEmpty()) {
             end();
         }
     }

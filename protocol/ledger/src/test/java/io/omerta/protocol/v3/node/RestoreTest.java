@@ -112,6 +112,23 @@ class RestoreTest {
         assertEquals(List.of(forgotten.id), steward.office().unheardPeers());
     }
 
+    @Test
+    void aSoleWitnessWaitsAlsoIfItsFirstPeerHasMissedTheHandoverToIt() {
+        Club club = Clubs.of(4, 1);
+        Member heir = club.get(1);
+        Member.Backup backup = heir.backup();
+        club.isolate(club.get(2));
+        club.linkAll(List.of(club.get(0), heir, club.get(3)));
+        club.get(0).propose(List.of(heir.id), false);
+        club.run(Millis.MINUTE);
+
+        heir.restore(backup);
+        club.meet(heir, club.get(2));
+        club.meet(heir, club.get(0));
+
+        assertEquals(List.of(club.get(3).id), heir.office().unheardPeers());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aForcedTermEndsTheWaitWhetherOrNotAnybodyIsListed(int members) {

@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.v3.statement.Refusal;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -268,6 +269,24 @@ class TermsTest {
             assertEquals(first, member.term().id());
             assertEquals(List.of(), member.history().offices().signOffsIn(member.term()));
         }
+    }
+
+    @Test
+    void aNewcomerWhoseTermNeverArrivesTakesABoundedFlood() {
+        Identity free = club.identity();
+        Choice invite = requireNonNull(payee.node().memberships().present().choice());
+        Member newcomer = club.join(club.identity(), steward.id);
+        newcomer.run(node ->
+                node.office().follow(new Choice(invite.appointment(), free.author.before(null), 1), club.now()));
+
+        for (int i = 0; i <= Intake.NEWCOMER_DAILY_MAX; i++) {
+            newcomer.tell(free.id, List.of(free.author.removal(null, payee.id, false, i, List.of())));
+            club.run(100);
+        }
+        newcomer.tell(free.id, List.of(free.firstList(List.of(), List.of(free.id))));
+
+        assertEquals(Intake.NEWCOMER_DAILY_MAX, Clubs.count(newcomer, Kind.REMOVAL));
+        assertEquals(2, Clubs.refused(newcomer, Refusal.UNLISTED));
     }
 
     private void flood(Identity flooder, Member target, int rounds) {
