@@ -154,14 +154,26 @@ public sealed interface Fact {
 
     /** @param replaced the ids of the keys that nothing had replaced, as far as its signer knew */
     record NewKey(String id, List<String> replaced) {
+        /** Of an id, which the next change has to repeat. */
+        public static final int CHARACTERS_MAX = 64;
+
         public NewKey {
             replaced = List.copyOf(replaced);
+        }
+
+        boolean isValid() {
+            return id.length() <= CHARACTERS_MAX;
         }
     }
 
     /** @param seed from which only its signer can derive the key, so that no crash or lost disk leaves a change without its key */
     @Added
     record KeyChange(Hash id, PeerId steward, @Nullable Hash previous, NewKey key, Hash seed) implements StewardAct {
+        @Override
+        public boolean isValid() {
+            return key.isValid();
+        }
+
         @Override
         public boolean isWitnessed() {
             return true;
@@ -286,6 +298,11 @@ public sealed interface Fact {
         public Term {
             witnesses = List.copyOf(witnesses);
             expelled = List.copyOf(expelled);
+        }
+
+        @Override
+        public boolean isValid() {
+            return key == null || key.isValid();
         }
 
         /** The first term, as a member list or its stand-in gives it. */

@@ -168,6 +168,11 @@ public final class History {
                 .toList();
     }
 
+    /** How many acts lead to a head, with itself; 0 if it has not arrived. */
+    public int chainLength(Hash head) {
+        return stewards.chain(head, missing -> {}).size();
+    }
+
     /** A history without statements, for the same owner. */
     public History emptyLike(Store store) {
         History empty = new History(store, terms, follows.assumed(), follows.owner(), Observer.NONE);

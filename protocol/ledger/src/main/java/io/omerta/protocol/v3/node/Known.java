@@ -1,5 +1,8 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Comparator;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Opening;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
@@ -10,8 +13,17 @@ import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a statement of office names, so that nobody counts it without all that its signer knew. */
+/**
+ * What a statement of office names, so that nobody counts it without all that its signer knew. A steward chooses how many heads, openings
+ * and keys there are, so only so many are named. Otherwise it could leave no room for the statements that replace it.
+ */
 final class Known {
+    /** An honest steward adds two, and two more with each restore. */
+    static final int HEADS_MAX = 256;
+
+    static final int KEYS_MAX = 64;
+    private static final int OPENINGS_MAX = 16;
+
     private Known() {}
 
     /** The sign-offs of the present term, the last openings, and the last acts that count. The term itself names the earlier ones. */
@@ -23,10 +35,10 @@ final class Known {
                 .map(terms::openings)
                 .filter(openings -> !openings.isEmpty())
                 .findFirst()
-                .ifPresent(openings -> openings.forEach(opening -> offices.add(opening.id())));
+                .ifPresent(openings -> offices.addAll(ids(openings)));
         terms.signOffsFor(terms.present().id()).forEach(signed -> offices.add(signed.signOff()));
         List<Hash> money = new ArrayList<>();
-        for (Hash head : history.countedHeads()) {
+        for (Hash head : heads(history)) {
             if (history.fact(head) instanceof StewardAct act) {
                 (act.isWitnessed() ? offices : money).add(head);
             }
@@ -37,10 +49,29 @@ final class Known {
     /** What has put the present steward in office. Its acts name that, so that they reach a newcomer after it. */
     static List<Hash> openings(History history) {
         List<Term> handovers = history.offices().handovers();
-        return handovers.isEmpty()
-                ? List.of()
-                : history.offices().openings(handovers.getLast()).stream()
-                        .map(Opening::id)
-                        .toList();
+        return handovers.isEmpty() ? List.of() : ids(history.offices().openings(handovers.getLast()));
+    }
+
+    private static List<Hash> ids(List<Opening> openings) {
+        return openings.stream().limit(OPENINGS_MAX).map(Opening::id).toList();
+    }
+
+    /** The last acts that count, in the order of their stewards. Of too many, those with the longest chains. */
+    static List<Hash> heads(History history) {
+        List<Hash> all = history.countedHeads();
+        if (all.size() <= HEADS_MAX) {
+            return all;
+        }
+        Map<Hash, Integer> lengths = all.stream().collect(Collectors.toMap(head -> head, history::chainLength));
+        List<Hash> longest = all.stream()
+                .sorted(Comparator.<Hash, Integer>comparing(lengths::get).reversed())
+                .limit(HEADS_MAX)
+                .toList();
+        return all.stream().filter(longest::contains).toList();
+    }
+
+    /** The keys that a new one replaces. The steward's node changes the key again until none is left. */
+    static List<String> keys(History history) {
+        return history.roll().newestKeyIds().stream().limit(KEYS_MAX).toList();
     }
 }

@@ -104,7 +104,7 @@ public final class Office {
         PeerId former = history.offices().present().steward();
         List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
         Hash term = signTerm(
-                witnesses, isForced, new Fact.NewKey(keyId, history.roll().newestKeyIds()), expelled, nowMillis);
+                witnesses, isForced, new Fact.NewKey(keyId, Known.keys(history)), expelled, nowMillis);
         if (!expelled.isEmpty()) {
             publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
         }

@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 
 /**
  * What a restored node waits for. It acts in no office until one peer has sent all that it has, or it would act in each old term that it
- * replays. A sole witness could undo a firm payment all alone, so it decides nothing until every listed member has done so.
+ * replays. A sole witness could undo a firm payment all alone, so it decides nothing until every listed member has done so,
+ * and at least one.
  */
 final class Restore {
     private static final long AWAITED = Long.MAX_VALUE;
     private static final long HEARD = 0;
     private static final String ALONE = "knows_nobody";
     private static final String NOT_ALONE = "has_heard";
+    private static final String MEMBER_HEARD = "has_heard_member";
 
     private final PeerId self;
     private final History history;
@@ -57,12 +59,16 @@ final class Restore {
 
     /** Whether the node may not testify, seal or sign off. */
     boolean waits() {
-        return isAlone() || !unheard().isEmpty();
+        return isAlone() || (isOn() && isSoleWitness());
     }
 
     /** The members that a sole witness waits for. */
     List<PeerId> unheard() {
-        return isOn() && history.members().witnesses().equals(List.of(self)) ? awaited() : List.of();
+        return isOn() && isSoleWitness() ? awaited() : List.of();
+    }
+
+    private boolean isSoleWitness() {
+        return history.members().witnesses().equals(List.of(self));
     }
 
     private List<PeerId> awaited() {
@@ -79,10 +85,11 @@ final class Restore {
         }
         flags.remove(ALONE);
         flags.put(NOT_ALONE, true);
-        if (history.roll().isListed(peer) || peers.containsKey(peer)) {
+        if (awaited().contains(peer)) {
             peers.put(peer, HEARD);
+            flags.put(MEMBER_HEARD, true);
         }
-        if (awaited().isEmpty()) {
+        if (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty()) {
             end();
         }
     }

@@ -73,7 +73,7 @@ final class Steward implements Duty {
     }
 
     Statement keyChange(long nowMillis) {
-        return author.keyChange(actsHead(), history.roll().newestKeyIds(), nowMillis, Known.openings(history));
+        return author.keyChange(actsHead(), Known.keys(history), nowMillis, Known.openings(history));
     }
 
     /** The next witnesses would have to decide again what is not sealed. */
@@ -128,9 +128,9 @@ final class Steward implements Duty {
     private void keepOffice(Consumer<Statement> publish, long nowMillis) {
         List<Term> handovers = history.offices().handovers();
         if (!handovers.isEmpty() && Known.openings(history).isEmpty()) {
-            publish.accept(author.opening(handovers.getLast().id(), history.countedHeads(), Known.needs(history)));
+            publish.accept(author.opening(handovers.getLast().id(), Known.heads(history), Known.needs(history)));
         }
-        if (history.roll().newestKeyIds().size() > 1
+        while (history.roll().newestKeyIds().size() > 1
                 && history.roll().terms().members().steward().equals(author.id())) {
             publish.accept(keyChange(nowMillis));
         }

@@ -130,6 +130,29 @@ class RestoreTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewcomerThatKnowsNothingEndsNoWaitOfASoleWitness(boolean isAdmitted) {
+        Club club = Clubs.of(1, 1);
+        Member steward = club.get(0);
+        Member.Backup backup = steward.backup();
+        Member forgotten = club.join(club.identity(), steward.id);
+        Member newcomer = club.join(club.identity(), steward.id);
+        steward.admit(forgotten.id);
+        club.meet(steward, forgotten);
+
+        steward.restore(backup);
+        club.meet(steward, newcomer);
+        if (isAdmitted) {
+            steward.admit(newcomer.id);
+            club.meet(steward, newcomer);
+        }
+        assertTrue(steward.office().dutiesWait());
+
+        club.meet(steward, forgotten);
+        assertFalse(steward.office().dutiesWait());
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aForcedTermEndsTheWaitWhetherOrNotAnybodyIsListed(int members) {
         Club club = Clubs.of(members, 1);

@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.stream.Stream;
 import io.omerta.protocol.v3.statement.Refusal;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -269,6 +270,42 @@ class TermsTest {
             assertEquals(first, member.term().id());
             assertEquals(List.of(), member.history().offices().signOffsIn(member.term()));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStewardThatForksItsChainsOpeningsAndKeysIsStillReplaced(boolean isForced) {
+        Member thief = club.get(1);
+        Hash term = steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Millis.MINUTE);
+        PeerId admitted = club.identity().id;
+        thief.admit(club.identity().id);
+        thief.admit(admitted);
+        club.run(Millis.MINUTE);
+        gather(0, 2, 3, 4);
+
+        Author author = thief.identity.author;
+        List<Statement> forks = new ArrayList<>();
+        for (int i = 0; i < 1_200; i++) {
+            forks.add(author.keyChange(null, List.of(), i, List.of()));
+        }
+        for (int i = 0; i < 40; i++) {
+            int row = i;
+            List<Hash> invented = IntStream.range(0, 40)
+                    .mapToObj(column -> Hash.ofWords(row, column, 9, 9))
+                    .toList();
+            forks.add(author.opening(term, invented, Fact.Needs.NONE));
+        }
+        Stream.of(0, 2, 3, 4).forEach(index -> club.get(index).tell(thief.id, forks));
+        Member heir = club.get(4);
+        appoint(heir, ids(4, 0, 2, 3), isForced);
+        Hash payment = heir.pay(steward, 1);
+        club.run(Club.HOUR);
+
+        assertEquals(heir.id, steward.history().members().steward());
+        assertEquals(1, steward.history().roll().newestKeyIds().size());
+        assertEquals(Club.GRANT, steward.firm().balanceMicros(admitted));
+        assertTrue(steward.firm().counts(payment));
     }
 
     @Test
