@@ -122,6 +122,21 @@ class DetachedRentalsTest {
         consumer().restart();
     }
 
+    @Test
+    void theAdvanceStaysSpentIfTheProviderClosesBeforeTheConsumerHasLookedAgain() {
+        town = club(8, 72);
+        trust(consumer(), provider(), price(2 * HOUR));
+        Rental rental = detached(4 * HOUR);
+        long limit = metersLimit(rental);
+
+        consumer().clockAheadMillis += 3_000L * HOUR;
+        rental.trigger("closed");
+
+        Value.Int lost = (Value.Int) metering(rental).machine().variable("lost");
+        assertTrue(limit > price(2 * HOUR));
+        assertEquals((double) limit, lost.value(), price(MINUTE));
+    }
+
     private void assertGetsNoCredit() {
         Rental rental = detached(2 * HOUR);
         assertTrue(metering(rental).aloneMillis() < 5_000L * MINUTE);
