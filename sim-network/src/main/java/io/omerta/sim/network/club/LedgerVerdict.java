@@ -310,6 +310,15 @@ final class LedgerVerdict {
             long apart = difference(history.ledger(), history.firm());
             expect(firmness, apart == 0, () -> "the firm ledger lags by " + credits(apart));
         } else {
+            signed.transfers().stream()
+                    .filter(transfer -> history.firm().paidMicros(transfer.origin().id())
+                            < history.ledger().paidMicros(transfer.origin().id()))
+                    .map(Transfer::payer)
+                    .distinct()
+                    .forEach(payer -> expect(
+                            firmness,
+                            found.waitsFor(payer, history),
+                            () -> "a payment of " + name(payer) + " is not firm, although nothing behind it waits"));
             excuse(
                     found.waits().stream().anyMatch(this::isSplit) ? Excuse.SPLIT_WITNESSES : Excuse.NO_QUORUM,
                     paidMicros - firmMicros);

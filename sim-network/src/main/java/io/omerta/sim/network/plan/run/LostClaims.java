@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
@@ -61,10 +62,13 @@ final class LostClaims {
         }
         // No witness is to blame for what the provider has never claimed.
         long beaten = Math.min(servedMicros, claimedMicros(lock.id())) - paidMicros;
-        return ruling.possible().stream()
-                .filter(cause -> wasFirm)
+        // Dishonest offices can prefer a release to a closing that was never decided. Force can only overturn one.
+        return Optional.ofNullable(entry.firm.get(provider))
+                .flatMap(firm -> ruling.causeOf(firm)
+                        .or(() -> ruling.possible().stream()
+                                .filter(cause -> cause != Judge.Cause.FORCED)
+                                .findFirst()))
                 .map(Ruling::inWords)
-                .findFirst()
                 .or(() -> reason(
                         restoresSince(provider, began).anyMatch(at -> !hasSpread(provider, lock, at - 1)), LOST_DISK))
                 .or(() -> reason(

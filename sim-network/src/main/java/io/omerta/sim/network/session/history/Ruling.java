@@ -1,5 +1,13 @@
 package io.omerta.sim.network.session.history;
 
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.ledger.Ledger;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Deque;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact;
@@ -57,7 +65,9 @@ public record Ruling(
 
     /** The cause, outside the assumptions, of the loss of a firm payment. */
     public Optional<Cause> causeOf(FirmPayment lost) {
-        Set<PeerId> behind = accountsBehind((Entry) requireNonNull(end.fact(lost.id())));
+        PeerId payer = ((Entry) requireNonNull(end.fact(lost.id()))).account();
+        // Only a payment that still has its place can be waiting for others' money.
+        Set<PeerId> behind = end.ledger().isOnChain(lost.id()) ? accountsBehind(payer, end.ledger()) : Collections.singleton(payer);
         List<Overturned> found = overturned.stream()
                 .filter(decision -> behind.contains(accountOf(decision.fact())))
                 .toList();
@@ -73,19 +83,39 @@ public record Ruling(
                 .or(() -> Optional.of(NO_COPY).filter(reason -> isCopyLost && !lost.isLostIn(end.ledger())));
     }
 
-    /** The payer, and all whose money may have reached it. */
-    private Set<PeerId> accountsBehind(Entry entry) {
-        Set<PeerId> accounts = new LinkedHashSet<>(List.of(entry.account()));
-        for (int known = 0; known < accounts.size(); ) {
-            known = accounts.size();
-            end.forEach(fact -> {
-                if ((fact instanceof Payment payment && accounts.contains(payment.payee()))
-                        || (fact instanceof Lock lock && accounts.contains(lock.payee()))) {
-                    accounts.add(((Entry) fact).account());
-                }
-            });
+    /** Whether a payer's entries can be less than firm because of what waits to be decided. */
+    public boolean waitsFor(PeerId payer, History agreed) {
+        Set<PeerId> behind = accountsBehind(payer, agreed.firm());
+        return Obstacle.all(agreed).keySet().stream().anyMatch(waiting -> behind.contains(accountOf(waiting)));
+    }
+
+    /** A payer, all that a ledger makes pay it less than was signed, and so on. */
+    private Set<PeerId> accountsBehind(PeerId payer, Ledger ledger) {
+        Map<PeerId, Set<PeerId>> debtors = new LinkedHashMap<>();
+        end.forEach(fact -> {
+            if (fact instanceof Payment payment && ledger.paidMicros(payment.id()) < payment.amountMicros()) {
+                debtors.computeIfAbsent(payment.payee(), first -> new LinkedHashSet<>()).add(payment.account());
+            } else if (unpaidLock(fact, ledger) instanceof Lock lock) {
+                debtors.computeIfAbsent(lock.payee(), first -> new LinkedHashSet<>()).add(lock.account());
+            }
+        });
+        Set<PeerId> accounts = new LinkedHashSet<>();
+        Deque<PeerId> open = new ArrayDeque<>(List.of(payer));
+        while (!open.isEmpty()) {
+            PeerId next = open.remove();
+            if (accounts.add(next)) {
+                open.addAll(debtors.getOrDefault(next, Collections.emptySet()));
+            }
         }
         return accounts;
+    }
+
+    private @Nullable Fact unpaidLock(Fact claim, Ledger ledger) {
+        return switch (claim) {
+            case Outcome outcome when ledger.paidMicros(outcome.lock().id()) < outcome.totalMicros() -> outcome.lock();
+            case TopUp topUp when ledger.paidMicros(topUp.lock()) < topUp.totalMicros() -> end.fact(topUp.lock());
+            default -> null;
+        };
     }
 
     private static @Nullable PeerId accountOf(Fact fact) {
