@@ -101,6 +101,14 @@ class V3AppointmentsTest {
         assertTrue(result.toString().contains("no copy of a statement has survived"), result::toString);
     }
 
+    @Test
+    void aBackupFromDuringARentalDoesNotBringItsVmBack() throws IOException {
+        PlanResult result =
+                run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/restored-rental.yaml")));
+
+        assertEquals(350_000, Objects.requireNonNull(result.figures()).servedMicros(), "210 s at 6 cr an hour");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml", "lost-first-list.yaml"})
     void ledgersAgreeAfterARestoreHasTakenATermOrWhatItNames(String file) throws IOException {

@@ -149,11 +149,12 @@ final class Rental {
         };
     }
 
+    /** A VM that was deleted stays so, although a restored provider may think that it runs. */
     void runs(boolean whether) {
         servedSeconds = servedSeconds();
         changedSeconds = arena.seconds();
-        isRunning = whether;
-        if (whether && beganSeconds < 0) {
+        isRunning = whether && !isOver();
+        if (isRunning && beganSeconds < 0) {
             beganSeconds = changedSeconds;
         }
     }
