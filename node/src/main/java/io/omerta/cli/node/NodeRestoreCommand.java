@@ -30,7 +30,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "BACKUP",
-            description = "What \"omerta node backup\" has written, or a folder with identity.key and network.key.")
+            description = "What \"omerta node backup\" has written, or a folder with identity.key.")
     private Path from;
 
     @Mixin

@@ -1,5 +1,6 @@
 package io.omerta.cli.node;
 
+import java.util.Set;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,7 +71,10 @@ class WaysOutIT {
         network.close();
         network.start("bob");
 
-        assertTrue(network.run("bob", "rekey").field("waiting").contains("waits for the sign-offs of"));
+        LocalNetwork.Result asked = network.run("bob", "rekey");
+        assertTrue(asked.field("waiting").contains("waits for the sign-offs of"));
+        assertTrue(asked.field("will expel").startsWith(network.shortId("ann")));
+        network.run("bob", "rekey").refused("until over two thirds of the witnesses have run");
         network.startAll("dan", "eve");
         for (String member : List.of("dan", "eve")) {
             WayOut.of(network, member, "signed off for").followWith(network.invite("bob"));
@@ -165,6 +169,22 @@ class WaysOutIT {
         network.run("bob", "rekey").refused("sign off only once", "omerta node rekey --force");
         WayOut.of(network, "bob", "If they have left for good").follow();
         payFirmly("ann", "bob", 5, "325");
+    }
+
+    @Test
+    void forcePastAHandoverSaysSoAndBarsNoWitnessThatWasThere() throws Exception {
+        network.foundWith("ann", "bob", "cat", "dan");
+        network.stopAll("cat", "dan");
+        network.run("ann", "handover", network.key("bob")).succeeded();
+        network.await("bob's sign-off", () -> !network.warnings("ann").contains("of " + network.shortId("bob"))
+                && !network.warnings("ann").contains(", " + network.shortId("bob")));
+
+        String warning = WayOut.of(network, "ann", "If they have left for good").follow().err();
+
+        assertTrue(warning.contains("run \"omerta node handover " + network.shortId("bob") + "\" again"), warning);
+        assertEquals(
+                Set.of(network.id("cat"), network.id("dan")),
+                network.running("ann").look(peer -> Set.copyOf(peer.ledger().removedWitnesses())));
     }
 
     @Test

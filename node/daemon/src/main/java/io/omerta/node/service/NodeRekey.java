@@ -148,10 +148,13 @@ final class NodeRekey {
         });
         describeChoice(details);
         details.put(
-                        "expelled",
+                        details.has("waiting") ? "will_expel" : "expelled",
                         node.names().text(former.steward().orElseThrow())
-                                + ", the former steward; \"omerta node admit\" lets it back in")
-                .put("members", "the others stay listed and get the new key; \"omerta node expel PEER\" excludes one")
+                                + ", whose office this ends; \"omerta node admit\" lets it back in")
+                .put(
+                        "members",
+                        "the others stay listed, and keep the former key and steward until they take the invite;"
+                                + " \"omerta node expel PEER\" excludes one")
                 .put("next", "send an invite to each member, for \"omerta node rekey -\"");
     }
 

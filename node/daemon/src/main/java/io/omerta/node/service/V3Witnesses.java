@@ -130,8 +130,8 @@ final class V3Witnesses {
         List<PeerId> fit = Stream.concat(
                         listedOf(present).stream(),
                         ledger.read(PeerLedger::listedNeighbours).stream()
-                                .filter(peer -> list.mayHaveGrant(peer) && !removed.contains(peer)))
-                .filter(peer -> !leaving.contains(peer))
+                                .filter(list::mayHaveGrant))
+                .filter(peer -> !leaving.contains(peer) && !removed.contains(peer))
                 .distinct()
                 .toList();
         return fit.size() >= present.size()

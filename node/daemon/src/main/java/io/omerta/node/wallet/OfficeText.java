@@ -1,9 +1,9 @@
 package io.omerta.node.wallet;
 
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.v3.ledger.Fact.Removal;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Objects;
@@ -104,19 +104,22 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                 return change + " waits for the sign-off of the steward " + name(steward())
                         + ", whose \"omerta node status\" says why" + withoutSteward();
             }
-            List<PeerId> staying = Stream.concat(
-                            Stream.of(steward()),
-                            next.witnesses().stream()
-                                    .filter(witness ->
-                                            !report.signOffs().missing().contains(witness)
-                                                    && !report.unlisted().contains(witness)))
-                    .distinct()
+            List<PeerId> away = report.signOffs().missing().stream()
+                    .filter(witness -> !witness.equals(steward()))
                     .toList();
             return change + " waits for " + missing
                     + ", and begins when enough of them are online. If they have left for good: "
-                    + stewardRuns("omerta node witnesses --force " + ids(WitnessChoice.refill(staying, List.of())))
+                    + stewardRuns("omerta node witnesses --force" + (away.isEmpty() ? "" : " --replace " + ids(away)))
+                    + (waitingHandover().isPresent() ? ", and then hand over again" : "")
                     + withoutSteward();
         });
+    }
+
+    /** To whom. */
+    private Optional<PeerId> waitingHandover() {
+        return report.next()
+                .filter(next -> next.signer().equals(steward()) && !next.steward().equals(steward()))
+                .map(Term::steward);
     }
 
     /** Those that stay are still a quorum. */
@@ -241,9 +244,12 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                                 others.stream()
                                         .filter(report.signOffs().missing()::contains)
                                         .toList()))) {
-            return Optional.of("the witnesses sign off only once, and another term is before them" + force);
+            return Optional.of("the witnesses sign off only once, and another term is before them"
+                    + term().or(() -> signedOff().map(text -> text + withoutSteward()))
+                            .map(wait -> ": " + wait)
+                            .orElse(force));
         }
-        return report.termRefusal().map(why -> why + force);
+        return report.termRefusal().map(why -> term().orElse(why + force));
     }
 
     /** What a forced term of this node can undo. */
@@ -261,6 +267,13 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                 + (report.isRestoring() && report.present().previous() == null
                         ? " Member lists of release 0.5 that this restored node has not received count no more, so their members must be admitted again."
                         : "")
+                + waitingHandover()
+                        .filter(successor -> !appoints)
+                        .map(successor -> " It takes the place of the handover to " + name(successor)
+                                + ", so run \"omerta node handover " + ids(List.of(successor))
+                                + "\" again if that is still wanted. The first one can still begin if its missing"
+                                + " sign-offs arrive.")
+                        .orElse("")
                 + " The history shows the forced term for good";
     }
 
