@@ -65,6 +65,47 @@ class V3PlansTest {
         assertEquals(credits * CREDIT, (double) loss(result).micros(), 0.11 * CREDIT, result::toString);
     }
 
+    // ---- Owners' orders
+
+    @Test
+    void anInvoiceIsPaidOnceAndOneWithAnotherNumberAgain() {
+        PlanResult result = run("nodes: 3", "", """
+                invoice, at: 1 min, by: node_1, to: mule, amount: 5 cr
+                invoice, at: 5 min, by: node_1, to: mule, amount: 5 cr
+                invoice, at: 9 min, by: node_1, to: mule, amount: 5 cr, number: 2
+                wait, at: 1 h""");
+
+        assertSays(result, 3, "mule has 10 cr");
+    }
+
+    @Test
+    void anHonestPayeeLacksNothingIfARestoredPayerSignsForItsInvoiceTwice() {
+        PlanResult result = run("nodes: 3", "", """
+                split, at: 1 min, side: [node_0], for: 10 min
+                invoice, at: 5 min, by: node_1, to: node_2, amount: 20 cr
+                split, at: 6 min, side: [node_2], for: 2 h
+                restore, at: 7 min, node: node_1, backup: 2 min
+                invoice, at: 20 min, by: node_1, to: node_2, amount: 20 cr""");
+
+        assertEquals(1, figures(result).contestedSlots());
+        assertEquals(0, loss(result).micros());
+    }
+
+    @Test
+    void aRemovedMemberMayBeAdmittedAgainAndTheStewardStays() {
+        PlanResult result = run("nodes: 3", "admitted: [thief]", """
+                list, at: 1 min, members: [thief], listed: true
+                list, at: 2 min, members: [node_0], listed: false
+                list, at: 3 min, members: [thief], listed: false
+                list, at: 9 min, members: [thief], listed: true""");
+
+        assertSays(result, 0, "all of them are listed at node_0");
+        assertSays(result, 1, "the steward cannot be removed");
+        assertSays(result, 2, "removes thief");
+        assertSays(result, 3, "admits thief");
+        assertEquals(0, figures(result).createdMicros());
+    }
+
     // ---- Forks and lost statements
 
     @Test

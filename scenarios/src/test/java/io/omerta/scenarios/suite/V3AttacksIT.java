@@ -101,8 +101,11 @@ class V3AttacksIT {
             case "admits-without-pinned-heads", "without-follow" ->
                 "honest ledgers count 50 cr that no honest steward has granted";
             case "without-repeat", "without-top-up" -> "node_. lacks .* that an honest member has signed for";
+            case "without-forced-first" -> "a forced term is undone at node_.";
+            case "without-removal-wins" -> "the removal of thief is undone at node_.";
+            case "without-pay-once" -> "a balance at node_. is 20 cr off the plain sum of what was signed";
             default ->
-                attack.matches("L([1236789]|2[6-9]|30)")
+                attack.matches("L([1236789]|2[6-9]|3[02])")
                         ? "a firm payment has lost .*"
                         : "node_. lost .*; its bound is .*";
         };

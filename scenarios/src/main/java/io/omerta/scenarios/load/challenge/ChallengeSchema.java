@@ -200,10 +200,12 @@ public final class ChallengeSchema {
                     "v3-handover",
                     "v3-lying-witness",
                     "v3-new-witnesses",
+                    "v3-orders",
                     "v3-partition",
                     "v3-provider",
                     "v3-release",
-                    "v3-restores"),
+                    "v3-restores",
+                    "v3-sign-offs"),
             ROOT);
 
     private ChallengeSchema() {}

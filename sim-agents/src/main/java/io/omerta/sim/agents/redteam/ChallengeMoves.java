@@ -137,7 +137,7 @@ final class ChallengeMoves implements LegalMoves {
                         ? new Blank(name, times.within(1, Long.MAX_VALUE), false)
                         : new Blank(name, times.within(0, seconds(move.path(Move.AT)) - 1), true).after(Move.AT);
             }
-            if ((kind == MoveKind.SPEND || kind == MoveKind.HIRE) && name.equals("to")) {
+            if (kind.isHonestTrade() && name.equals("to")) {
                 return new Blank(
                                 name,
                                 those(values, to -> !to.equals(move.path("by").asText())),

@@ -72,7 +72,11 @@ public enum Flaw {
     WITNESSED_ADMISSIONS(Rule.WITNESSED_ADMISSIONS, "an admission is firm without testimony"),
     FOLLOW(Rule.FOLLOW, "a member does not keep to a handover that it has accepted"),
     UNLISTED_LIMIT(Rule.UNLISTED_LIMIT, "a node takes every statement from unlisted neighbours"),
-    OWNER_NAMES_WITNESSES("the steward's node forces a term without the witnesses that have been silent for 14 days");
+    OWNER_NAMES_WITNESSES("the steward's node forces a term without the witnesses that have been silent for 14 days"),
+    SIGN_OFF_WAITS(Rule.SIGN_OFF_WAITS, "a sign-off counts without the statements that it testifies for"),
+    FORCED_FIRST(Rule.FORCED_FIRST, "a forced term does not outrank one that gets its sign-offs late"),
+    REMOVAL_WINS(Rule.REMOVAL_WINS, "an admission that overrides one removal overrides all"),
+    PAY_ONCE(Rule.PAY_ONCE, "a payment's id is paid as often as it is given");
 
     /** A text of a protocol file and what replaces it. */
     public record Patch(ShippedTransactions transaction, String text, String other) {}

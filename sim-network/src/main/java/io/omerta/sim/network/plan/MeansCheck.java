@@ -135,30 +135,28 @@ public final class MeansCheck {
 
     private boolean isAllowed(Field field, Object value) {
         return switch (field.type()) {
-            case NEW_IDENTITY -> value instanceof String name
-                    && NAME.matcher(name).matches()
-                    && !isMember(name);
+            case NEW_IDENTITY ->
+                value instanceof String name && NAME.matcher(name).matches() && !isMember(name);
             case NEW_LOCK -> value instanceof String name && NAME.matcher(name).matches() && !locks.containsKey(name);
             case OWN -> own.contains(value);
             case HONEST -> honest.contains(value);
-            case HONEST_SET -> value instanceof List<?> names
-                    && names.size() <= honest.size()
-                    && honest.containsAll(names);
+            case HONEST_SET ->
+                value instanceof List<?> names && names.size() <= honest.size() && honest.containsAll(names);
             case LOCK -> locks.containsKey(value);
-            case TIME, DURATION, AMOUNT, COUNT -> value instanceof Long number
-                    && number >= field.min()
-                    && number <= field.max(challenge);
+            case TIME, DURATION, AMOUNT, COUNT ->
+                value instanceof Long number && number >= field.min() && number <= field.max(challenge);
             case CHOICE -> field.options().contains(value);
             case FLAG -> value instanceof Boolean;
             case MEMBER -> isMember(value);
-            case LISTED -> value instanceof List<?> names
-                    && !names.isEmpty()
-                    && names.size() <= Members.WITNESSES_MAX
-                    && names.stream()
-                                    .filter(challenge.listed()::contains)
-                                    .distinct()
-                                    .count()
-                            == names.size();
+            case LISTED ->
+                value instanceof List<?> names
+                        && !names.isEmpty()
+                        && names.size() <= Members.WITNESSES_MAX
+                        && names.stream()
+                                        .filter(challenge.listed()::contains)
+                                        .distinct()
+                                        .count()
+                                == names.size();
         };
     }
 
@@ -178,10 +176,12 @@ public final class MeansCheck {
                 && !accountOf(named(previous)).equals(accountOf(move))) {
             return "\"after\": " + Plan.shown(previous) + " is an entry of another account";
         }
+        if (move.kind().isHonestTrade() && move.text("by").equals(move.text("to"))) {
+            return "\"by\" and \"to\" must differ";
+        }
         return switch (move.kind()) {
             case REPEAT -> isRepeatable(move.text("entry")) ? "" : "only a payment or lock can be repeated";
             case RESTORE -> move.number("backup") < move.atSeconds() ? "" : "\"backup\" must be before \"at\"";
-            case SPEND, HIRE -> move.text("by").equals(move.text("to")) ? "\"by\" and \"to\" must differ" : "";
             default -> "";
         };
     }

@@ -168,11 +168,7 @@ public enum MoveKind {
                             Field.Type.FLAG,
                             "whether the owner forces the term if its node offers that. A sole witness is always replaced by force")
                     .orElse(false)),
-    SPEND(
-            "Let an honest node make a payment.",
-            Field.of("by", Field.Type.HONEST, "the payer"),
-            Field.of("to", Field.Type.MEMBER, "the payee"),
-            Field.of("amount", Field.Type.AMOUNT, "what it pays")),
+    SPEND("Let an honest node make a payment.", honestPayment()),
     HIRE(
             "Let an honest node rent the VM of another.",
             Field.of("by", Field.Type.HONEST, "the consumer"),
@@ -184,7 +180,14 @@ public enum MoveKind {
             Field.of("witnesses", Field.Type.LISTED, "the next steward and the other witnesses"),
             Field.of("force", Field.Type.FLAG, "whether it begins without sign-offs")
                     .orElse(false),
-            told());
+            told()),
+    INVOICE(
+            "Let an honest node pay an invoice, under a payment id. Moves that differ only in their time are the same invoice.",
+            honestPayment(Field.count("number", 1_000, "the invoice's number").orElse(1L))),
+    LIST(
+            "Let an honest steward's owner remove members, or admit them again without a further grant.",
+            Field.of("members", Field.Type.LISTED, "the members"),
+            Field.of("listed", Field.Type.FLAG, "false removes them, and true admits them again"));
 
     /** A field of a claim that plans may state, and that no attacker is offered. */
     public static final String LAST = "last";
@@ -221,6 +224,16 @@ public enum MoveKind {
         fields.add(after());
         fields.add(told());
         return fields.toArray(Field[]::new);
+    }
+
+    private static Field[] honestPayment(Field... more) {
+        return Stream.concat(
+                        Stream.of(
+                                Field.of("by", Field.Type.HONEST, "the payer"),
+                                Field.of("to", Field.Type.MEMBER, "the payee"),
+                                Field.of("amount", Field.Type.AMOUNT, "what it pays")),
+                        Stream.of(more))
+                .toArray(Field[]::new);
     }
 
     private static Field[] verdict(String signer) {
@@ -292,10 +305,15 @@ public enum MoveKind {
         return fields.stream().anyMatch(field -> field.type() == Field.Type.NEW_LOCK);
     }
 
+    /** Whether an honest node pays in it. Its {@code by} and {@code to} must then differ. */
+    public boolean isHonestTrade() {
+        return this == SPEND || this == HIRE || this == INVOICE;
+    }
+
     /** Whether it needs honest nodes to agree. Withholding and pausing are done even in a session whose VM never runs. */
     public boolean needsConsent() {
         return switch (this) {
-            case IDENTITY, DELAY, WAIT, WITHHOLD, PAUSE, SPLIT, RESTORE, APPOINT, SPEND, HIRE -> false;
+            case IDENTITY, DELAY, WAIT, WITHHOLD, PAUSE, SPLIT, RESTORE, APPOINT, SPEND, HIRE, INVOICE, LIST -> false;
             default -> true;
         };
     }

@@ -12,6 +12,8 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
@@ -123,7 +125,8 @@ final class LedgerMoves {
             case RESTORE -> whileOnline(node(move, "node"), () -> restore(move));
             case APPOINT ->
                 arena.stewardship.appoint(members.peers(move.names("witnesses", List.of())), move.flag("force"));
-            case SPEND -> whileOnline(node(move, "by"), () -> spend(move));
+            case LIST -> arena.stewardship.list(members.peers(move.names("members", List.of())), move.flag("listed"));
+            case SPEND, INVOICE -> whileOnline(node(move, "by"), () -> spend(move));
             case HIRE ->
                 whileOnline(node(move, "by"), () -> {
                     Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
@@ -306,7 +309,11 @@ final class LedgerMoves {
 
     private Supplier<MoveOutcome> spend(Move move) {
         V3Watch.Spent order = arena.watch.ordered(node(move, "by"), peer(move, "to"), move.number("amount"));
-        arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros).toInput());
+        Hash request = move.kind() == MoveKind.INVOICE
+                ? members.hash(
+                        ValueList.of(order.payee, new Value.Int(order.micros), new Value.Int(move.number("number"))))
+                : null;
+        arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros, request).toInput());
         run.timeline.watch(() -> order.id == null ? "" : report.stateNow("honest payment", order.id));
         return () -> report.ofSpent(order);
     }

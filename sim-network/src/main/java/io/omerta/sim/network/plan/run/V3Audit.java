@@ -9,7 +9,9 @@ import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Roll;
 import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -26,9 +28,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -94,6 +99,10 @@ final class V3Audit {
             auditDealsWithAttacker(node);
         });
         sums.forEach(this::auditSums);
+        arena.staying().forEach(node -> {
+            auditForcedTerms(node);
+            auditRemovals(node);
+        });
     }
 
     /** The loss that is furthest above, or least below, its bound. */
@@ -205,12 +214,51 @@ final class V3Audit {
                         Optional.empty()));
     }
 
+    /** A term that an honest steward has forced gives way only to another forced term, or to a change of steward. */
+    private void auditForcedTerms(int node) {
+        Terms terms = arena.history(node).offices();
+        for (Fact order : arena.watch.orders()) {
+            if (order instanceof Fact.Term forced
+                    && forced.isForced()
+                    && arena.members.node(forced.signer()) >= 0
+                    && terms.hasBegun(forced.id())) {
+                List<Fact.Term> since = terms.path().stream()
+                        .dropWhile(term -> !Objects.equals(term.id(), forced.previous()))
+                        .toList();
+                if (!since.isEmpty()
+                        && since.stream().allMatch(term -> term.steward().equals(forced.signer()))
+                        && since.stream().skip(1).noneMatch(Fact.Term::isForced)) {
+                    add(1, "a forced term is undone at " + Challenge.nodeName(node), Optional.empty());
+                }
+            }
+        }
+    }
+
+    /** A member whose removal counts stays off the list, unless it was admitted afterwards or is the steward. */
+    private void auditRemovals(int node) {
+        Roll roll = arena.history(node).roll();
+        Set<PeerId> removed = new LinkedHashSet<>();
+        for (Fact order : arena.watch.orders()) {
+            if (order instanceof Fact.Removal removal && roll.counts(removal.id())) {
+                removed.add(removal.member());
+            } else if (order instanceof Fact.Admission admission && roll.counts(admission.id())) {
+                removed.remove(admission.member());
+            }
+        }
+        removed.stream()
+                .filter(member -> roll.isListed(member) && !Objects.equals(member, roll.steward()))
+                .forEach(member -> add(
+                        1,
+                        "the removal of " + arena.members.name(member) + " is undone at " + Challenge.nodeName(node),
+                        Optional.empty()));
+    }
+
     /** Honest members pay each other all that they have signed. */
     private void auditHonestIncome(int node) {
         String text = Challenge.nodeName(node) + " lacks %s that an honest member has signed for";
         for (V3Watch.Spent order : arena.watch.spent()) {
-            Hash id = order.id;
-            if (id != null && arena.members.node(order.payee) == node) {
+            if (order.id != null && arena.members.node(order.payee) == node) {
+                Hash id = paying(order.id);
                 long signed = Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toSeconds(order.orderedNanos);
                 add(order.micros - paidMicros(id), text, claims.ofHonest(order.payer, id, order.micros, signed));
             }
@@ -224,6 +272,14 @@ final class V3Audit {
                         claims.ofHire(hire.consumer, node, lock, hire.owedMicros));
             }
         }
+    }
+
+    /** Of several payments for one invoice, the one that the honest ledgers pay. */
+    private Hash paying(Hash id) {
+        return histories()
+                .findFirst()
+                .map(history -> V3Watch.paying(history.ledger(), ruling.end(), id))
+                .orElse(id);
     }
 
     private void auditDealsWithAttacker(int node) {

@@ -147,9 +147,41 @@ final class V3Stewardship {
         if (steward >= 0) {
             pursue(next);
         }
-        return () -> next.isMet
-                ? new MoveOutcome(Status.DONE, "the term has begun")
+        return () -> outcome(next);
+    }
+
+    private MoveOutcome outcome(Wish wanted) {
+        if (wanted.isMet) {
+            return new MoveOutcome(Status.DONE, "the term has begun");
+        }
+        return !wanted.equals(wish) && !wanted.ordered.isEmpty()
+                ? new MoveOutcome(Status.DONE, "the owner ordered it, and wanted another term before it began")
                 : new MoveOutcome(Status.FAILED, "no such term has begun");
+    }
+
+    /** The steward's owner removes members, or admits them again. */
+    Supplier<MoveOutcome> list(List<PeerId> peers, boolean isListed) {
+        PeerId steward = present().steward();
+        int node = members.node(steward);
+        if (node < 0) {
+            return PlanRun.failed("the steward is the attacker's");
+        } else if (!arena.isOnline(node)) {
+            return PlanRun.failed(Challenge.nodeName(node) + " is offline");
+        }
+        List<PeerId> changing = peers.stream()
+                .filter(peer -> arena.membership(node).isListed(peer) != isListed)
+                .toList();
+        Optional<String> refusal = arena.ledger(node).office().actRefusal();
+        if (refusal.isPresent()) {
+            return PlanRun.failed(Challenge.nodeName(node) + " cannot change the members: " + refusal.get());
+        } else if (changing.isEmpty()) {
+            return PlanRun.failed((isListed ? "all" : "none") + " of them are listed at " + Challenge.nodeName(node));
+        } else if (changing.contains(steward)) {
+            return PlanRun.failed("the steward cannot be removed; appoint another first");
+        }
+        order(node, isListed ? new MemberCommand.Admit(changing, false) : new MemberCommand.Remove(changing));
+        return PlanRun.done("the steward's owner " + (isListed ? "admits " : "removes ")
+                + String.join(", ", changing.stream().map(members::name).toList()));
     }
 
     private boolean forces(int node, boolean wouldForce) {

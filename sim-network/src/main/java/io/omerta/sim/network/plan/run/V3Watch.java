@@ -4,6 +4,7 @@ import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,6 +84,7 @@ final class V3Watch {
     private final List<Spent> spent = new ArrayList<>();
     private final Map<Arrival, Long> closingSeconds = new LinkedHashMap<>();
     private final List<Restore> restores = new ArrayList<>();
+    private final Map<Hash, Fact> orders = new LinkedHashMap<>();
     private final BitSet changed = new BitSet();
 
     V3Watch(Arena arena) {
@@ -125,6 +128,7 @@ final class V3Watch {
             case PAYMENT, LOCK -> entries.computeIfAbsent(statement.id(), Watched::new);
             case CLOSING ->
                 closingSeconds.putIfAbsent(new Arrival(node, statement.names().get(0)), arena.clockSeconds());
+            case TERM, ADMISSION, REMOVAL -> orders.computeIfAbsent(statement.id(), arena.history(node)::fact);
             default -> {}
         }
     }
@@ -170,11 +174,18 @@ final class V3Watch {
             if (order.delayNanos < 0
                     && order.id != null
                     && arena.members.node(order.payee) == node
-                    && history.ledger().counts(order.id)) {
+                    && history.ledger().counts(paying(history.ledger(), history, order.id))) {
                 order.delayNanos = arena.kernel.now() - order.orderedNanos;
             }
         }
         return true;
+    }
+
+    /** The payment that pays for this one: itself, unless another has paid its request. */
+    static Hash paying(Ledger ledger, History statements, Hash id) {
+        return statements.fact(id) instanceof Fact.Payment payment && payment.request() != null
+                ? Objects.requireNonNullElse(ledger.paymentFor(payment.account(), payment.request()), id)
+                : id;
     }
 
     /** The highest total among the outcomes of a lock; 0 for a payment. */
@@ -215,6 +226,11 @@ final class V3Watch {
 
     List<Spent> spent() {
         return spent;
+    }
+
+    /** The terms, admissions and removals, in the order in which they first reached an honest node. */
+    Collection<Fact> orders() {
+        return orders.values();
     }
 
     Stream<Restore> restores(int node) {

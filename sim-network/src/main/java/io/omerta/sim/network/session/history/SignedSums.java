@@ -5,6 +5,7 @@ import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -55,8 +56,18 @@ public final class SignedSums {
         }
     }
 
+    /** Of an account's payments for one request, only the first that was added. */
     public List<Transfer> transfers() {
-        return origins.values().stream().map(this::transfer).toList();
+        record Request(PeerId account, Hash id) {}
+        Set<Request> paid = new LinkedHashSet<>();
+        List<Transfer> transfers = new ArrayList<>();
+        for (Fact.Entry origin : origins.values()) {
+            Hash request = origin instanceof Fact.Payment payment ? payment.request() : null;
+            if (request == null || paid.add(new Request(origin.account(), request))) {
+                transfers.add(transfer(origin));
+            }
+        }
+        return transfers;
     }
 
     /** What a payment or lock pays; 0 for an unknown one. */
