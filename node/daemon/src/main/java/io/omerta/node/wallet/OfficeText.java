@@ -245,9 +245,8 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                                         .filter(report.signOffs().missing()::contains)
                                         .toList()))) {
             return Optional.of("the witnesses sign off only once, and another term is before them"
-                    + term().or(() -> signedOff().map(text -> text + withoutSteward()))
-                            .map(wait -> ": " + wait)
-                            .orElse(force));
+                    + term().or(this::signedOff).map(wait -> ": " + wait).orElse("")
+                    + ". If nobody is left for that" + force.replaceFirst(";", ","));
         }
         return report.termRefusal().map(why -> term().orElse(why + force));
     }

@@ -82,19 +82,11 @@ class OfficeTextTest {
                 lines(List.of(STEWARD), ALL.subList(0, 4), List.of(), List.of(ALL.get(1)), false));
     }
 
+    /** The command then takes connected members, and never two or three; {@code WaysOutIT} has that. */
     @Test
-    void aForcedChangeNamesNoWitnessThatIsAwayOrUnlisted() {
-        List<PeerId> staying = List.of(STEWARD, ALL.get(4), ALL.get(5), ALL.get(6));
-
+    void aForcedChangeReplacesOnlyTheWitnessesThatAreAway() {
         assertOnly(
-                "--force " + OfficeText.ids(staying) + "\"",
+                "--force --replace " + OfficeText.ids(ALL.subList(1, 4)) + "\"",
                 lines(ALL.subList(0, 4), ALL, List.of(ALL.get(7)), List.of(), false));
-    }
-
-    @Test
-    void aForcedChangeLeavesNoWitnessesThatMustAllTestify() {
-        assertOnly(
-                "--force " + OfficeText.ids(List.of(STEWARD)) + "\"",
-                lines(ALL.subList(0, 4), ALL.subList(0, 6), List.of(), List.of(), false));
     }
 }

@@ -168,9 +168,9 @@ public final class History {
                 .toList();
     }
 
-    /** How many acts lead to a head, with itself; 0 if it has not arrived. */
-    public int chainLength(Hash head) {
-        return stewards.chain(head, missing -> {}).size();
+    /** The ends of so many branches of a steward's acts that count: those that began to arrive first. Reads all its acts. */
+    public Collection<Hash> firstHeads(PeerId steward, int branches) {
+        return stewards.firstHeads(steward, branches);
     }
 
     /** A history without statements, for the same owner. */

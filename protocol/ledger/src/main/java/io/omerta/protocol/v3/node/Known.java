@@ -1,8 +1,7 @@
 package io.omerta.protocol.v3.node;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.Comparator;
+import io.omerta.protocol.wire.PeerId;
+import java.util.stream.Stream;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Opening;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
@@ -18,10 +17,14 @@ import java.util.List;
  * and keys there are, so only so many are named. Otherwise it could leave no room for the statements that replace it.
  */
 final class Known {
-    /** An honest steward adds two, and two more with each restore. */
-    static final int HEADS_MAX = 256;
+    /** An honest steward adds two, and up to two more with each restore. */
+    private static final int HEADS_MAX = 400;
 
-    static final int KEYS_MAX = 64;
+    /** Leaves room for later stewards. */
+    private static final int HEADS_KEPT = 320;
+
+    private static final int BRANCHES_KEPT = 16;
+    private static final int KEYS_MAX = 64;
     private static final int OPENINGS_MAX = 16;
 
     private Known() {}
@@ -56,18 +59,24 @@ final class Known {
         return openings.stream().limit(OPENINGS_MAX).map(Opening::id).toList();
     }
 
-    /** The last acts that count, in the order of their stewards. Of too many, those with the longest chains. */
+    /**
+     * The last acts that count, in the order of their stewards. Of too many it keeps the branches that arrived first, so that a thief of a
+     * steward's key cannot displace what was signed before the theft.
+     */
     static List<Hash> heads(History history) {
         List<Hash> all = history.countedHeads();
         if (all.size() <= HEADS_MAX) {
             return all;
         }
-        Map<Hash, Integer> lengths = all.stream().collect(Collectors.toMap(head -> head, history::chainLength));
-        List<Hash> longest = all.stream()
-                .sorted(Comparator.<Hash, Integer>comparing(lengths::get).reversed())
-                .limit(HEADS_MAX)
+        Terms terms = history.offices();
+        Stream<PeerId> ofList = Stream.ofNullable(terms.roster())
+                .flatMap(list -> list.members().pinned().stream())
+                .flatMap(head -> history.fact(head) instanceof StewardAct act ? Stream.of(act.steward()) : Stream.empty());
+        return Stream.concat(ofList, terms.path().stream().map(Term::steward))
+                .distinct()
+                .flatMap(steward -> history.firstHeads(steward, BRANCHES_KEPT).stream())
+                .limit(HEADS_KEPT)
                 .toList();
-        return all.stream().filter(longest::contains).toList();
     }
 
     /** The keys that a new one replaces. The steward's node changes the key again until none is left. */

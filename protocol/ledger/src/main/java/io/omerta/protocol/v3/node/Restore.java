@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.Objects;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.store.Codec;
@@ -78,7 +79,7 @@ final class Restore {
                 .toList();
     }
 
-    /** A peer has sent all that it has. Every node goes on counting, since a later peer may show that it is the sole witness. */
+    /** A peer has sent all that it has. Only the steward, or all members together, can tell that no handover has made this node the sole witness. */
     void answered(PeerId peer) {
         if (!isOn()) {
             return;
@@ -89,7 +90,7 @@ final class Restore {
             peers.put(peer, HEARD);
             flags.put(MEMBER_HEARD, true);
         }
-        if (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty()) {
+        if (Objects.equals(peer, history.roll().steward()) || (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty())) {
             end();
         }
     }

@@ -129,6 +129,22 @@ class RestoreTest {
         assertEquals(List.of(club.get(3).id), heir.office().unheardPeers());
     }
 
+    @Test
+    void aHandoverLongAfterARestoreWaitsForNoAbsentMember() {
+        Club club = Clubs.of(3, 1);
+        Member heir = club.get(1);
+        club.isolate(club.get(2));
+        heir.restore(heir.backup());
+        club.link(heir, club.get(0));
+        club.run(Millis.DAY);
+
+        club.get(0).propose(List.of(heir.id), false);
+        club.run(Millis.MINUTE);
+
+        assertTrue(heir.office().isSteward());
+        assertFalse(heir.office().dutiesWait());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNewcomerThatKnowsNothingEndsNoWaitOfASoleWitness(boolean isAdmitted) {

@@ -286,8 +286,13 @@ class TermsTest {
 
         Author author = thief.identity.author;
         List<Statement> forks = new ArrayList<>();
+        Hash trunk = null;
+        for (int i = 0; i < 50; i++) {
+            forks.add(author.removal(trunk, club.identity().id, false, i, List.of()));
+            trunk = forks.getLast().id();
+        }
         for (int i = 0; i < 1_200; i++) {
-            forks.add(author.keyChange(null, List.of(), i, List.of()));
+            forks.add(author.keyChange(trunk, List.of(), i, List.of()));
         }
         for (int i = 0; i < 40; i++) {
             int row = i;
@@ -305,7 +310,19 @@ class TermsTest {
         assertEquals(heir.id, steward.history().members().steward());
         assertEquals(1, steward.history().roll().newestKeyIds().size());
         assertEquals(Club.GRANT, steward.firm().balanceMicros(admitted));
+        assertEquals(Club.GRANT, steward.firm().balanceMicros(payee.id));
         assertTrue(steward.firm().counts(payment));
+    }
+
+    @Test
+    void aKeyWhoseIdTheNextChangeCouldNotRepeatIsRefused() {
+        Fact.NewKey key = new Fact.NewKey("k".repeat(Fact.NewKey.CHARACTERS_MAX + 1), List.of());
+        Statement term =
+                steward.identity.author.term(steward.term().id(), ids(0), true, key, List.of(), Fact.Needs.NONE);
+
+        payee.tell(steward.id, List.of(term));
+
+        assertEquals(1, Clubs.refused(payee, Refusal.INVALID));
     }
 
     @Test
