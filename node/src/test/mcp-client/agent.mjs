@@ -39,13 +39,12 @@ async function files(machine) {
   const content = '€'.repeat(20_000);
   writeFileSync(`${out}/large`, content);
   await call('machine_upload', {machine, local: 'large', path: 'a b/large'});
-  const whole = await call('machine_read_file', {machine, path: 'a b/large'});
+  const whole = await call('machine_read_file', {machine, path: 'a b/large', length: 4194304});
   assert.deepEqual([whole.text, whole.next_offset], [content, undefined]);
-  await call('machine_run', {machine, command: 'head -c 4194305 /dev/zero >huge'});
-  await assert.rejects(call('machine_read_file', {machine, path: 'huge'}), /4194305 bytes.*offset and length/);
-  const first = await call('machine_read_file', {machine, path: 'a b/large', offset: 0});
-  assert.deepEqual([first.next_offset, first.total_bytes], [39_999, 60_000]);
-  const last = await call('machine_read_file', {machine, path: 'a b/large', offset: first.next_offset});
+  const first = await call('machine_read_file', {machine, path: 'a b/large'});
+  assert.deepEqual([first.next_offset, first.total_bytes], [3 * first.text.length, 60_000]);
+  assert.ok(first.next_offset < 10_000 && first.more.includes('next_offset'));
+  const last = await call('machine_read_file', {machine, path: 'a b/large', offset: first.next_offset, length: 60_000});
   assert.deepEqual([first.text + last.text, last.next_offset], [content, undefined]);
   assert.match((await call('machine_read_file', {machine, path: '/proc/version'})).text, /^Linux/);
   await assert.rejects(call('machine_read_file', {machine, path: 'a b/large', offset: 60_001}), /past the end/);

@@ -22,6 +22,9 @@ final class GuestTools {
     /** Names the VM and the command, so it stays valid when the server restarts. */
     private static final Pattern COMMAND_HANDLE = Pattern.compile("([0-9a-f]+)-([0-9a-f]{16})");
 
+    /** A call with this argument has chosen the size of its answer. */
+    static final String LENGTH = "length";
+
     private static final long OFFSET_MAX = 1L << 50;
 
     private final RentedMachines machines;
@@ -54,7 +57,7 @@ final class GuestTools {
                         (arguments, say) -> telling(say).run(arguments)),
                 new AgentTool(
                         "machine_output",
-                        "Reports on a background call. For a command it returns up to 40,000 bytes of each stream, and the exit status once it has ended. For other calls it returns their result.",
+                        "Reports on a background call. For a command it returns the next piece of each stream, and the exit status once it has ended. For other calls it returns their result.",
                         true,
                         handle().optionalNumber(
                                         "offset", 0, OFFSET_MAX, "The next_offset of the last answer (default: 0).")
@@ -73,14 +76,13 @@ final class GuestTools {
                         (arguments, say) -> telling(say).kill(arguments.text("handle"))),
                 new AgentTool(
                         "machine_read_file",
-                        "Reads a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". Without offset and length it returns the whole file, up to 4 MiB; with either, a piece and next_offset if more follows. Use machine_download for large files.",
+                        "Reads a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". Returns next_offset if more follows.",
                         true,
                         file().optionalNumber("offset", 0, OFFSET_MAX, "First byte (default: 0).")
                                 .optionalNumber(
-                                        "length",
-                                        4,
+                                        LENGTH, 4,
                                         MachineWork.FILE_BYTES_MAX,
-                                        "Most bytes to read (default with an offset: 40000).")
+                                        "Most bytes to read (default: what fits 10,000 tokens).")
                                 .optionalFlag(
                                         "as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
                         (arguments, say) -> telling(say).read(arguments),
@@ -221,12 +223,8 @@ final class GuestTools {
     }
 
     private String read(ToolArguments arguments) throws IOException {
-        String id = running(arguments);
-        String path = arguments.text("path");
-        return arguments.has("offset") || arguments.has("length")
-                ? work.read(id, path, arguments.number("offset", 0), (int)
-                        arguments.number("length", MachineWork.OUTPUT_BYTES_MAX))
-                : work.readWhole(id, path);
+        return work.read(running(arguments), arguments.text("path"), arguments.number("offset", 0), (int)
+                arguments.number(LENGTH, 0));
     }
 
     private String write(ToolArguments arguments) throws IOException, InterruptedException {

@@ -16,13 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 
 /** What an agent does on a machine: commands and files. */
 final class MachineWork {
     static final int FILE_BYTES_MAX = 4 << 20;
 
-    /** More would fill an agent's context. */
-    static final int OUTPUT_BYTES_MAX = 40_000;
+    /** Of each stream of a command, for {@link LongAnswers}. */
+    private static final int OUTPUT_BYTES_MAX = 1 << 20;
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -52,50 +53,68 @@ final class MachineWork {
         OptionalInt status = command.await(arguments.number("wait_seconds", 0));
         ObjectNode answer = JSON.createObjectNode().put("running", status.isEmpty());
         status.ifPresent(code -> answer.put("exit_code", code));
-        for (String prefix : List.of("", "error_")) {
-            long offset = arguments.number(prefix + "offset", 0);
-            GuestFiles.Piece piece = new GuestFiles(machines, id)
-                    .read(prefix.isEmpty() ? command.outputFile() : command.errorFile(), offset, OUTPUT_BYTES_MAX);
-            byte[] bytes = bytes(piece, status.isEmpty() || offset + OUTPUT_BYTES_MAX < piece.totalBytes());
-            answer.put(prefix + "output", new String(bytes, StandardCharsets.UTF_8))
-                    .put("next_" + prefix + "offset", offset + bytes.length)
-                    .put("total_" + prefix + "bytes", piece.totalBytes());
-        }
-        return answer.toPrettyString();
+        GuestFiles files = new GuestFiles(machines, id);
+        long offset = arguments.number("offset", 0);
+        long errorOffset = arguments.number("error_offset", 0);
+        GuestFiles.Piece out = files.read(command.outputFile(), offset, AnswerSize.PIECE_BYTES);
+        GuestFiles.Piece err = files.read(command.errorFile(), errorOffset, AnswerSize.PIECE_BYTES);
+        return streams(answer, out, offset, err, errorOffset);
     }
 
+    /** Adds as much of both streams as fits to an answer that says whether they are {@code running}. */
+    static String streams(ObjectNode answer, GuestFiles.Piece out, long offset, GuestFiles.Piece err, long errorOffset) {
+        IntFunction<String> withLength = length -> {
+            ObjectNode whole = answer.deepCopy();
+            boolean hasMore = addStream(whole, "", out, offset, length);
+ hasMore |= addStream(whole, "error_", err, errorOffset, length);
+            return (hasMore ? whole.put("more", "call again with next_offset and next_error_offset") : whole)
+                    .toPrettyString();
+        };
+        return withLength.apply(AnswerSize.mostFor(AnswerSize.PIECE_BYTES, withLength));
+    }
+
+    /** Returns whether more has been written already. */
+    private static boolean addStream(ObjectNode answer, String prefix, GuestFiles.Piece piece, long offset, int length) {
+        GuestFiles.Piece first = piece.first(length);
+        boolean hasMore = first.hasMore(offset);
+        byte[] bytes = bytes(first, hasMore || answer.path("running").asBoolean());
+        answer.put(prefix + "output", new String(bytes, StandardCharsets.UTF_8))
+                .put("next_" + prefix + "offset", offset + bytes.length)
+                .put("total_" + prefix + "bytes", piece.totalBytes());
+        return hasMore;
+    }
+
+    /** @param length 0 for as much as fits an answer */
     String read(String id, String path, long offset, int length) throws IOException {
-        GuestFiles.Piece piece = new GuestFiles(machines, id).read(path, offset, length);
+        int asked = length == 0 ? AnswerSize.PIECE_BYTES : length;
+        GuestFiles.Piece piece = new GuestFiles(machines, id).read(path, offset, asked);
         if (offset > piece.totalBytes()) {
             throw new ToolException("offset " + offset + " is past the end of " + path + ", which has "
                     + piece.totalBytes() + " bytes");
         }
-        boolean hasMore = piece.content().remaining() == length && offset + length < piece.totalBytes();
-        return answer(piece, offset, hasMore);
+        // Files in /sys state more than they have.
+        IntFunction<String> withLength = each ->
+                answer(piece.first(each), offset, piece.content().remaining() >= each && piece.first(each).hasMore(offset));
+        return withLength.apply(length == 0 ? AnswerSize.mostFor(asked, withLength) : length);
     }
 
     private static String answer(GuestFiles.Piece piece, long offset, boolean hasMore) {
         byte[] bytes = bytes(piece, hasMore);
         ObjectNode answer = content(bytes).put("offset", offset).put("total_bytes", piece.totalBytes());
-        return (hasMore ? answer.put("next_offset", offset + bytes.length) : answer).toPrettyString();
-    }
-
-    /** Refuses a file that is too large, since a caller that asked for all of it may not look for {@code next_offset}. */
-    String readWhole(String id, String path) throws IOException {
-        return answer(whole(id, path), 0, false);
+        if (hasMore) {
+            answer.put("next_offset", offset + bytes.length)
+                    .put("more", "call again with next_offset as the offset, or use machine_download");
+        }
+        return answer.toPrettyString();
     }
 
     Picture picture(String id, String path) throws IOException {
-        return Picture.of(path, bytes(whole(id, path), false));
-    }
-
-    private GuestFiles.Piece whole(String id, String path) throws IOException {
         GuestFiles.Piece piece = new GuestFiles(machines, id).read(path, 0, FILE_BYTES_MAX);
         if (piece.totalBytes() > FILE_BYTES_MAX) {
             throw new ToolException(path + " has " + piece.totalBytes()
-                    + " bytes, and one answer holds 4 MiB; give offset and length, or use machine_download");
+                    + " bytes, and an image can have 4 MiB; make it smaller, or use machine_download");
         }
-        return piece;
+        return Picture.of(path, bytes(piece, false));
     }
 
     /** If more follows, an incomplete UTF-8 character at the end is left for the next piece. */

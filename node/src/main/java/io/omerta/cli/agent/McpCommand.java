@@ -157,7 +157,7 @@ public final class McpCommand implements Callable<Integer> {
                     .map(tool -> programs ? tool : tool.asContained())
                     .forEach(tools::add);
             AgentServer server = new AgentServer(
-                    BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());
+                    BuildInfo.ofProcess().version(), INSTRUCTIONS, new LongAnswers().around(tools), System.in, terminal.out().stream());
             EndHook end = EndHook.add(() -> {
                 server.end();
                 rentals.end();

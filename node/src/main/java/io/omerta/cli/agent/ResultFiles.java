@@ -15,8 +15,6 @@ import java.util.zip.GZIPInputStream;
  * @param results folder that runs are written to
  */
 record ResultFiles(Path results) {
-    private static final int PART_BYTES = 40_000;
-
     /** The files of a run with their lengths, one a line. */
     String list(String run) throws IOException {
         Path folder = inResults(results.resolve(run));
@@ -47,21 +45,22 @@ record ResultFiles(Path results) {
             if (in.skip(offset) < offset) {
                 throw new ToolException(name + " ends before offset " + offset);
             }
-            byte[] part = in.readNBytes(PART_BYTES);
-            int next = in.read();
-            if (next < 0) {
+            byte[] part = in.readNBytes(AnswerSize.PIECE_BYTES + 1);
+            int fitting = AnswerSize.mostFor(
+                    Math.min(part.length, AnswerSize.PIECE_BYTES), each -> new String(part, 0, each, StandardCharsets.UTF_8));
+            if (fitting == part.length) {
                 return new String(part, StandardCharsets.UTF_8);
             }
-            int length = wholeCharacters(part, next);
+            int length = wholeCharacters(part, fitting);
             return new String(part, 0, length, StandardCharsets.UTF_8) + "\n... (go on with offset " + (offset + length)
                     + (isPacked ? "" : " of " + Files.size(file)) + ")";
         }
     }
 
-    /** The length of a part without the beginning of a character of UTF-8, up to three bytes, that the next byte belongs to. */
-    private static int wholeCharacters(byte[] part, int next) {
-        int length = part.length;
-        for (int octet = next; (octet & 0xc0) == 0x80 && length > part.length - 3; octet = part[length]) {
+    /** Moves a cut back to the start of the UTF-8 character that it splits. */
+    private static int wholeCharacters(byte[] part, int cut) {
+        int length = cut;
+        while ((part[length] & 0xc0) == 0x80 && length > cut - 3) {
             length--;
         }
         return length;

@@ -36,7 +36,6 @@ public final class ScenarioTools {
      */
     public record Output(int exitCode, String results, String notes, boolean tookTooLong) {}
 
-    private static final int ANSWER_CHARACTERS_MAX = 40_000;
     private static final int QUICK_SECONDS = 60;
     private static final int MINUTES_MAX = 240;
 
@@ -189,7 +188,7 @@ public final class ScenarioTools {
                     + " s; call again when this computer is less busy, or use a smaller scenario");
         }
         if (output.exitCode() != 0) {
-            throw new ToolException(cut(output.notes() + output.results()).strip());
+            throw new ToolException((output.notes() + output.results()).strip());
         }
         return answer(output);
     }
@@ -204,7 +203,7 @@ public final class ScenarioTools {
                 ? "ended after " + minutes + " min; give it more minutes, or fewer nodes or replications\n"
                 : "";
         if (output.results().isBlank()) {
-            throw new ToolException(late + cut(output.notes()).strip());
+            throw new ToolException(late + output.notes().strip());
         }
         return late + answer(output) + warningIds(output);
     }
@@ -229,20 +228,12 @@ public final class ScenarioTools {
 
     /** Its results, after the warnings among its notes; the others tell how far it was. */
     private static String answer(Output output) {
-        return cut(output.notes()
+        return output.notes()
                         .lines()
                         .filter(line -> line.startsWith(RunResult.WARNING))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining())
-                + output.results());
-    }
-
-    /** The end stays, with the verdicts and the folder of a run. */
-    private static String cut(String text) {
-        int half = ANSWER_CHARACTERS_MAX / 2;
-        return text.length() <= ANSWER_CHARACTERS_MAX
-                ? text
-                : text.substring(0, half) + "\n... (cut) ...\n" + text.substring(text.length() - half);
+                + output.results();
     }
 
     private String read(ToolArguments arguments) throws IOException {

@@ -123,10 +123,10 @@ class AgentMachinesTest {
 
     @Test
     void aLongOutputKeepsItsEndAndAScriptMayEndItsOwnGroup() throws Exception {
-        JsonNode ended = run("seq 20000; echo why; kill 0", 60);
+        JsonNode ended = run("seq 200000; echo why; kill 0", 60);
 
         String output = ended.path("output").asText();
-        assertTrue(output.startsWith("1\n2\n") && output.endsWith("\n20000\nwhy\n"), output);
+        assertTrue(output.startsWith("1\n2\n") && output.endsWith("\n200000\nwhy\n"), output);
         assertTrue(ended.path("cut").asBoolean());
         assertEquals(143, ended.path("exit_code").asInt());
     }
@@ -177,5 +177,20 @@ class AgentMachinesTest {
         long paid = Amount.micros(listed.requiredAt("/machines/0/credits_paid").asText());
         assertTrue(paid < Amount.micros("0.1"), listed::toString);
         assertEquals(Amount.micros("8.998") - paid, Amount.micros(left()));
+    }
+
+    @Test
+    void aLongFileComesInPiecesThatFit() throws Exception {
+        run("seq 6000 >/tmp/numbers", 60);
+        StringBuilder read = new StringBuilder();
+        JsonNode piece;
+        do {
+            piece = call(
+                    "machine_read_file", Map.of("machine", id, "path", "/tmp/numbers", "offset", read.length()), line -> {});
+            assertTrue(AnswerSize.tokens(piece.toPrettyString()) <= AnswerSize.TOKENS_MAX);
+            read.append(piece.path("text").asText());
+        } while (piece.has("next_offset"));
+
+        assertEquals(LongAnswersTest.numbers(6_000), read.toString());
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResultFilesTest {
-    private static final String LONG = "x".repeat(39_999) + "±1";
+    private static final String LONG = "X".repeat(8_999) + "±1";
 
     @TempDir
     private Path folder;
@@ -22,9 +22,9 @@ class ResultFilesTest {
     void aLongFileIsCutBetweenCharacters() throws IOException {
         Files.writeString(folder.resolve("long"), LONG);
         ResultFiles files = new ResultFiles(folder);
-        assertEquals("x".repeat(39_999) + "\n... (go on with offset 39999 of 40002)", files.read(".", "long", 0));
-        assertEquals("±1", files.read(".", "long", 39_999));
-        assertThrows(ToolException.class, () -> files.read(".", "long", 40_003));
+        assertEquals("X".repeat(8_999) + "\n... (go on with offset 8999 of 9002)", files.read(".", "long", 0));
+        assertEquals("±1", files.read(".", "long", 8_999));
+        assertThrows(ToolException.class, () -> files.read(".", "long", 9_003));
     }
 
     @Test
@@ -33,8 +33,8 @@ class ResultFilesTest {
             packed.write(LONG.getBytes(StandardCharsets.UTF_8));
         }
         ResultFiles files = new ResultFiles(folder);
-        assertEquals("x".repeat(39_999) + "\n... (go on with offset 39999)", files.read(".", "series.csv.gz", 0));
-        assertEquals("±1", files.read(".", "series.csv.gz", 39_999));
+        assertEquals("X".repeat(8_999) + "\n... (go on with offset 8999)", files.read(".", "series.csv.gz", 0));
+        assertEquals("±1", files.read(".", "series.csv.gz", 8_999));
     }
 
     @Test

@@ -29,7 +29,17 @@ public final class GuestFiles {
     private final VmCalls connection;
 
     /** A piece of a file, and the size of the whole file. */
-    public record Piece(ByteBuffer content, long totalBytes) {}
+    public record Piece(ByteBuffer content, long totalBytes) {
+        /** At most so many bytes of it. */
+        public Piece first(int bytes) {
+            return new Piece(content.slice(0, Math.min(bytes, content.remaining())), totalBytes);
+        }
+
+        /** Whether the file goes on after this piece, which was read at an offset. */
+        public boolean hasMore(long offset) {
+            return offset + content.remaining() < totalBytes;
+        }
+    }
 
     public GuestFiles(RentedMachines machines, String machine) {
         this.connection = machines.to(machine);
