@@ -86,7 +86,11 @@ final class Places {
                 && member.equals(owner)
                 && (places > known.size()
                         || known.values().stream().anyMatch(vm -> !vm.consumer().equals(consumer)));
-        boolean takesTurns = rules.turnMillis() > 0 && !question.truth(QueuePlace.ONLY_FIRST);
+        boolean waitsForItself = !known.isEmpty()
+                && places <= known.size()
+                && known.values().stream().allMatch(vm -> vm.consumer().equals(consumer))
+                && occupancy.waiting().stream().allMatch(member::equals);
+        boolean takesTurns = rules.turnMillis() > 0 && !question.truth(QueuePlace.ONLY_FIRST) && !waitsForItself;
         if (!(isOwnUse || takesTurns) || !occupancy.waits(member, nowMillis, rules)) {
             return Note.refusal("it has no place in its queue for you");
         }
