@@ -87,3 +87,10 @@ def test_a_long_request_goes_on_while_the_node_answers_others(fake, monkeypatch)
     fake.answers["alive"] = lambda request: probed.set() or [{"done": {}}]
     fake.answers["images"] = lambda request: probed.wait() and [{"done": {"images": []}}]
     assert Node(fake.folder).images() == []
+
+
+def test_advice_names_pythons_arguments(fake):
+    advice = 'raise --sum or --memory; see "omerta machine offers"'
+    fake.answers["job_submit"] = lambda request: [{"error": advice}]
+    with pytest.raises(OmertaError, match=r"^raise budget or memory_mib; see Node.offers\(\)$"):
+        Node(fake.folder).submit("true")

@@ -11,6 +11,8 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
+from omerta._advice import reworded
+
 API_VERSION = 1
 _SOCKET_PATH_BYTES_MAX = 100
 _PATIENCE_SECONDS = 20.0
@@ -110,12 +112,12 @@ class Connection:
         while True:
             message: Json = json.loads(self._line())
             if "error" in message:
-                raise _ERRORS.get(message.get("kind", ""), OmertaError)(_printable(message["error"]))
+                raise _ERRORS.get(message.get("kind", ""), OmertaError)(reworded(_printable(message["error"])))
             if "say" not in message:
                 return message
             if message["say"] != self._said:  # the node repeats what it waits for
                 self._said = message["say"]
-                log.info("%s", _printable(self._said))
+                log.info("%s", reworded(_printable(self._said)))
 
     def result(self, on_event: Callable[[Json], None] = lambda event: None) -> Json:
         while "done" not in (message := self.receive()):

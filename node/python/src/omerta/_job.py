@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Literal, Unpack, cast
 
 from omerta import _options, _results
+from omerta._advice import reworded
 from omerta._connection import Json, ask, left_out, log, provider_names
 from omerta._options import Credits, VMOptions
 
@@ -125,7 +126,7 @@ class Job:
                 each["task"],
                 each["argument"],
                 None if each["given_up"] else each["exit_code"],
-                each["problem"],
+                reworded(each["problem"]),
                 each["provider"],
                 each["seconds"],
                 *provider_names(each),
@@ -146,8 +147,9 @@ class Job:
             for each in view["providers"]
         ]
         credits = Decimal(view["credits"])
-        state, tasks, why = view["state"], view["tasks"], view.get("stopped_because", "")
-        return JobStatus(state, tasks, credits, view["waiting_for"], results, providers, view["lines"], why)
+        state, tasks, why = view["state"], view["tasks"], reworded(view.get("stopped_because", ""))
+        events = [reworded(each) for each in view["lines"]]
+        return JobStatus(state, tasks, credits, reworded(view["waiting_for"]), results, providers, events, why)
 
     def wait(self, timeout: float | None = None) -> JobStatus:
         """Wait until the job is over. After `timeout` seconds, raise TimeoutError and leave it running."""
@@ -156,7 +158,7 @@ class Job:
         while (view := ask(self._socket, "job", id=self.id, **_NO_LISTS))["state"] == "running":
             if "waiting_since" in view and view["waiting_for"] != reason:
                 reason = view["waiting_for"]
-                log.info("job %s: %s", self.id, reason)
+                log.info("job %s: %s", self.id, reworded(reason))
             if timeout is not None and time.monotonic() - began >= timeout:
                 raise TimeoutError(f"the job {self.id} still runs after {timeout} s")
             time.sleep(_POLL_SECONDS)

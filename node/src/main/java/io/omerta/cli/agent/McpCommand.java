@@ -149,6 +149,7 @@ public final class McpCommand implements Callable<Integer> {
             MachineTools rentals = new MachineTools(
                     machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
             List<AgentTool> tools = new ArrayList<>(rentals.tools(node.folder().machineSocket(), out));
+            tools.replaceAll(ToolAdvice::around);
             Stream.of(
                             new ScenarioTools(new ChildProgram(confinement), out).tools(),
                             new ChallengeTools(worker, out).tools())

@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import java.math.BigDecimal;
 import io.omerta.sim.agents.llm.Json;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,14 @@ public record ToolArguments(Map<String, Object> values) {
     }
 
     public String text(String name, String otherwise) {
-        return String.valueOf(values.getOrDefault(name, otherwise));
+        return plain(values.getOrDefault(name, otherwise));
+    }
+
+    /** A number has no exponent. */
+    private static String plain(Object value) {
+        return value instanceof Double number && Double.isFinite(number)
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : String.valueOf(value);
     }
 
     public boolean has(String name) {
@@ -29,7 +37,7 @@ public record ToolArguments(Map<String, Object> values) {
 
     public List<String> texts(String name) {
         return values.get(name) instanceof List<?> list
-                ? list.stream().map(String::valueOf).toList()
+                ? list.stream().map(ToolArguments::plain).toList()
                 : List.of();
     }
 

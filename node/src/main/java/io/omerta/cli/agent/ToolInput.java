@@ -66,8 +66,17 @@ public final class ToolInput {
     /** What a call is held to. For one wrong item of a list, a validator would name every alternative that it does not match. */
     Map<String, Object> enforcedSchema() {
         Map<String, Object> enforced = new LinkedHashMap<>(properties);
+        enforced.replaceAll((name, property) -> property instanceof Map<?, ?> schema ? lenient(schema) : property);
         checkedByTool.forEach(name -> enforced.put(name, Map.of("type", List.of("array", "string"))));
         return schema(enforced);
+    }
+
+    /** Models write amounts, shares and the arguments of tasks as numbers. */
+    private static Map<Object, Object> lenient(Map<?, ?> schema) {
+        Map<Object, Object> copy = new LinkedHashMap<>(schema);
+        copy.replace("type", "string", List.of("string", "number"));
+        copy.computeIfPresent("items", (key, items) -> items instanceof Map<?, ?> each ? lenient(each) : items);
+        return copy;
     }
 
     private Map<String, Object> schema(Map<String, Object> properties) {

@@ -178,6 +178,8 @@ class McpCommandTest {
     @Test
     void argumentsThatDoNotFitAreRefused() {
         assertTrue(call("machine_rent", Map.of("minutes", "many")).isError());
+        String refusal = text(call("swarm_run", Map.of("command", "true", "sum", 1, "args", List.of(1, 2))));
+        assertTrue(refusal.contains("the node is not running"), refusal);
         assertTrue(call("machine_rent", Map.of("minutes", 5, "price", 3)).isError());
         assertTrue(text(call("scenario_run", Map.of())).contains("give either file or text"));
     }
