@@ -13,6 +13,7 @@ class FakeNode(socketserver.ThreadingUnixStreamServer):
     """Records requests, and answers each with the messages that `answers[command](request)` yields."""
 
     daemon_threads = True
+    request_queue_size = 64
 
     def __init__(self, folder):
         self.folder = folder

@@ -1,3 +1,4 @@
+import base64
 import socket
 import threading
 
@@ -94,3 +95,23 @@ def test_advice_names_pythons_arguments(fake):
     fake.answers["job_submit"] = lambda request: [{"error": advice}]
     with pytest.raises(OmertaError, match=r"^raise budget or memory_mib; see Node.offers\(\)$"):
         Node(fake.folder).submit("true")
+
+
+def test_a_payment_without_an_answer_names_the_id_that_makes_it_safe_to_repeat(fake):
+    fake.answers["pay"] = lambda request: []
+    with pytest.raises(NodeUnavailableError) as unknown:
+        Node(fake.folder).pay("ann", 1e-05)
+    assert fake.requests["pay"]["amount"] == "0.00001"
+    assert repr(fake.requests["pay"]["id"]) in unknown.value.__notes__[0]
+
+
+def test_a_log_is_followed_across_a_split_character_and_a_new_attempt(fake):
+    def piece(out, attempt, running):
+        ends = {"next_offset": len(out), "next_error_offset": 0, "attempt": attempt}
+        return [{"done": {"out": base64.b64encode(out).decode(), "err": "", "more": False, "running": running} | ends}]
+
+    answers = iter([piece(b"a\xc3", 1, True), piece(b"\xa9", 1, True), piece(b"b", 2, False)])
+    fake.answers["job"] = lambda request: [{"done": {"id": "j"}}]
+    fake.answers["job_log"] = lambda request: next(answers)
+    assert [each.text for each in Node(fake.folder).job("j").logs(0, follow=True)] == ["a", "é", "b"]
+    assert {"attempt": 1, "offset": 1}.items() <= fake.requests["job_log"].items()

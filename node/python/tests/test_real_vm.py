@@ -7,7 +7,7 @@ import random
 import pytest
 from conftest import until
 
-from omerta import CommandError, Node, OmertaError
+from omerta import CommandError, Node, OmertaError, Output, Result
 from omerta._connection import ask
 
 pytestmark = pytest.mark.skipif("OMERTA_TEST_NODE" not in os.environ, reason="needs OMERTA_TEST_NODE")
@@ -108,3 +108,45 @@ def test_a_failed_download_changes_nothing(vm, tmp_path, remote, message):
 
 def test_a_rental_can_be_extended(vm):
     assert vm.extend(5)
+
+
+def test_a_command_has_a_folder_variables_and_any_length(vm):
+    text = io.StringIO()
+    vm.run('echo "$PWD $A"', cwd="/tmp", env={"A": "é 'b'"}, stdout=text)
+    assert text.getvalue() == "/tmp é 'b'\n"
+    assert vm.run("echo ran", cwd="missing", check=False).exit_code == 126
+    with pytest.raises(OmertaError, match="not a variable name"):
+        vm.run("true", env={"A; B": ""})
+    long = f"echo '{'x' * 200_000}' | wc -c"
+    assert [vm.run(long).stdout, vm.start(long).wait().stdout] == ["200001\n"] * 2
+
+
+def test_files_are_written_and_read(vm):
+    vm.write("a b/data", DATA)
+    assert vm.read_bytes("a b/data") == DATA
+    assert vm.read_bytes("a b/data", offset=99_990, length=20) == DATA[-10:]
+    assert vm.read_text("/proc/version").startswith("Linux")
+    with pytest.raises(OmertaError, match="not a readable file"):
+        vm.read_text("missing")
+
+
+def test_a_background_command_is_followed_awaited_and_killed(vm):
+    process = vm.start("cat; until [ -f go ]; do sleep 0.1; done; echo $A >&2; exit 7", input="one", env={"A": "two"})
+    logs = vm.process(process.id).logs(follow=True)
+    assert (next(logs), process.poll()) == (Output("stdout", "one"), None)
+    with pytest.raises(TimeoutError):
+        process.wait(0.1)
+    vm.write("go", "")
+    assert list(logs) == [Output("stderr", "two\n")]
+    assert process.wait(check=False) == Result(7, "one", "two\n", False)
+    assert vm.start("sleep 900").kill() == 137
+    with pytest.raises(OmertaError, match="16 hexadecimal digits"):
+        vm.process("; reboot").poll()
+
+
+def test_a_program_reads_the_status_and_pays_once(node):
+    assert node.status()["ready"]
+    payee = node.offers()[0].provider
+    first, again = (node.pay(payee, "0.25", id="invoice 7") for _ in range(2))
+    assert (first["paid_before"], again["paid_before"]) == (False, True)
+    assert len(list(node.history())) == len(node.wallet()["payments"]) == 1

@@ -1,12 +1,16 @@
-"""Rent VMs through the Omerta node on this computer. `omerta.dask` runs Dask on them; `omerta.sim` simulates."""
+"""Rent VMs through the Omerta node on this computer.
+
+`omerta.aio` does the same with asyncio, `omerta.dask` runs Dask on them, and `omerta.sim` simulates.
+"""
 
 from omerta._connection import NodeUnavailableError, OmertaError, VMLostError
-from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult
+from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult, TaskRow
 from omerta._node import Complaint, Node, Offer, Rental
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool, PoolStatus
+from omerta._streams import Output
 from omerta._traffic import Destination, Traffic
-from omerta._vm import VM, CommandError, Result
+from omerta._vm import VM, CommandError, Process, Result
 
 __version__ = "0.5.0"
 
@@ -23,12 +27,15 @@ __all__ = [
     "NodeUnavailableError",
     "Offer",
     "OmertaError",
+    "Output",
     "Pool",
     "PoolStatus",
+    "Process",
     "ProviderSummary",
     "Rental",
     "Result",
     "TaskResult",
+    "TaskRow",
     "Traffic",
     "VMLostError",
     "VMOptions",

@@ -6,8 +6,11 @@ import os
 import socket
 import struct
 import tempfile
+import threading
+import weakref
 from collections.abc import Callable
 from contextlib import closing, suppress
+from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
 
@@ -66,6 +69,31 @@ def _is_frozen(path: Path) -> bool:
     return False
 
 
+class Cancellation:
+    """Ends the requests of one call from another thread, and refuses its further ones."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._sockets: weakref.WeakSet[socket.socket] = weakref.WeakSet()
+        self._is_cancelled = False
+
+    def watch(self, connected: socket.socket) -> None:
+        with self._lock:
+            if self._is_cancelled:
+                raise ConnectionAbortedError(0, "the call was cancelled")
+            self._sockets.add(connected)
+
+    def cancel(self) -> None:
+        with self._lock:
+            self._is_cancelled = True
+            for each in self._sockets:
+                with suppress(OSError):
+                    each.shutdown(socket.SHUT_RDWR)
+
+
+cancellation: ContextVar[Cancellation | None] = ContextVar("cancellation", default=None)
+
+
 class Connection:
     """One request. Closing it cancels the request and releases what it holds."""
 
@@ -77,6 +105,8 @@ class Connection:
         self._said = ""
         try:
             _connect(self._socket, path)
+            if call := cancellation.get():
+                call.watch(self._socket)
             with suppress(BrokenPipeError, ConnectionResetError):  # the node has hung up, and may have said why
                 self._socket.sendall(request.encode() + b"\n")
         except OSError as error:

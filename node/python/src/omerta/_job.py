@@ -2,7 +2,7 @@
 
 import os
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from pathlib import Path
@@ -12,6 +12,7 @@ from omerta import _options, _results
 from omerta._advice import reworded
 from omerta._connection import Json, ask, left_out, log, provider_names
 from omerta._options import Credits, VMOptions
+from omerta._streams import Output, pieces
 
 _POLL_SECONDS = 0.5
 _NO_LISTS = {"ends": 2**31 - 1, "lines": 2**63 - 1}
@@ -67,6 +68,19 @@ class TaskResult:
     @property
     def succeeded(self) -> bool:
         return self.exit_code == 0 and not self.problem
+
+
+@dataclass(frozen=True)
+class TaskRow:
+    """A row of `Job.table`. A stream that is cut begins with "...". `files` has the bytes of up to five outputs."""
+
+    task: int
+    argument: str
+    exit_code: int | None
+    problem: str
+    stdout: str
+    stderr: str
+    files: dict[str, int]
 
 
 @dataclass(frozen=True)
@@ -163,6 +177,36 @@ class Job:
                 raise TimeoutError(f"the job {self.id} still runs after {timeout} s")
             time.sleep(_POLL_SECONDS)
         return self.status()
+
+    def table(self, *, tail_bytes: int = 200, failed_only: bool = False) -> list[TaskRow]:
+        """Return a row for each task that has ended, with the end of each stream. `pandas.DataFrame` takes the list."""
+        rows: list[TaskRow] = []
+        page: Json = {"next": 0}
+        while "next" in page:
+            fields = {"from": page["next"], "bytes": tail_bytes, "failed_only": failed_only}
+            page = ask(self._socket, "job_table", id=self.id, **fields)
+            rows += (
+                TaskRow(
+                    each["task"],
+                    each["argument"],
+                    each.get("exit_code"),
+                    reworded(each["problem"]),
+                    each["output"],
+                    each["error_output"],
+                    each["files"],
+                )
+                for each in page["rows"]
+            )
+        return rows
+
+    def logs(self, task: int, *, follow: bool = False) -> Iterator[Output]:
+        """Yield what a task has written, or with `follow` all until it ends. A new attempt starts from its start."""
+
+        def read(position: Json, waits: bool) -> Json:
+            time.sleep(_POLL_SECONDS if waits else 0)
+            return ask(self._socket, "job_log", id=self.id, task=task, **position)
+
+        return pieces(read, follow)
 
     def download(self, folder: str | os.PathLike[str]) -> list[Path]:
         """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended, and write tasks.csv.

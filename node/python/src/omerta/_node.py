@@ -1,7 +1,8 @@
 """The entry point of the client."""
 
 import os
-from collections.abc import Mapping, Sequence
+import uuid
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from decimal import Decimal
@@ -12,6 +13,7 @@ from omerta import _options
 from omerta._connection import (
     API_VERSION,
     Connection,
+    Json,
     NodeUnavailableError,
     OmertaError,
     ask,
@@ -93,6 +95,36 @@ class Node:
             raise OmertaError(
                 f"this client needs local API {API_VERSION}; upgrade and restart the node ({error})"
             ) from error
+
+    def status(self) -> Json:
+        """Return the fields of `omerta node status --json`."""
+        return ask(self._socket, "status")
+
+    def wallet(self) -> Json:
+        """Return the fields of `omerta node wallet --json`. Credits are decimal strings."""
+        return ask(self._socket, "wallet")
+
+    def history(self) -> Iterator[Json]:
+        """Yield all payments and rentals of this node's account, the newest first, as `wallet` lists the latest."""
+        page: Json = {"next": ""}
+        while "next" in page:
+            page = ask(self._socket, "history", **{"from": page["next"]})
+            yield from page["payments"]
+
+    def pay(self, peer: str, credits: Credits, *, id: str | None = None) -> Json:
+        """Pay a peer, and return the fields of `omerta node pay --json`. Calls with the same `id` pay only once.
+
+        Unless `state` is "paid", the payment may still take effect: repeat it only with the answer's `id`.
+        """
+        if id is not None and not id.strip():
+            raise ValueError("id is empty; name the payment, or leave it out")
+        amount = _options.amount("credits", credits)
+        name = id or str(uuid.uuid4())
+        try:
+            return ask(self._socket, "pay", peer=peer, amount=amount, id=name) | {"id": name}
+        except BaseException as error:
+            error.add_note(f"to pay at most once, repeat this call with id={name!r}")
+            raise
 
     def offers(self) -> list[Offer]:
         """Ask the reachable providers for their offers, cheapest first."""

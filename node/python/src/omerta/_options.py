@@ -67,6 +67,12 @@ def micros(name: str, credits: Credits) -> int:
     raise ValueError(f"{name} must be a number of credits from 0 to {_NUMBER_MAX}, not {credits!r}")
 
 
+def amount(name: str, credits: Credits) -> str:
+    """Convert a payment. The node refuses one that would have to be rounded."""
+    micros(name, credits)
+    return f"{Decimal(str(credits)):f}"
+
+
 def words(value: Sequence[str]) -> list[str]:
     return [value] if isinstance(value, str) else list(value)
 

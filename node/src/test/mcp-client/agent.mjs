@@ -30,6 +30,7 @@ async function longCommands(machine) {
     {handle, offset: first.next_offset, error_offset: first.next_error_offset, wait_seconds: 60});
   assert.deepEqual([last.running, last.exit_code, last.output, last.error_output], [false, 7, 'two\n', '']);
 
+  assert.equal((await call('machine_run', {machine, command: 'echo $PWD $A', cwd: '/tmp', env: ['A=b c']})).output, '/tmp b c\n');
   const endless = await call('machine_run', {machine, background: true, command: 'env -i sleep 900'});
   assert.equal((await call('machine_kill', {handle: endless.handle})).exit_code, 137);
   await assert.rejects(call('machine_output', {handle: `${machine}-${'0'.repeat(16)}`}), /handle is wrong/);
@@ -60,16 +61,24 @@ async function files(machine) {
 async function jobOnAContainerImageWithAFreeLease() {
   writeFileSync(`${out}/data`, 'input');
   const job = await call('swarm_run', {
-    image: 'app', memory_mib: 192, machines: 1, sum: '0', args: ['a b', 'none'], inputs: ['data'], outputs: ['*.txt'], env: ['X=1'],
-    command: '[ "$OMERTA_ARG" = none ] || echo $(cat data) $OMERTA_ARG $X $MODE $(id -u) >result.txt'});
+    image: 'app', memory_mib: 192, machines: 1, sum: 0, args: ['a b', 'none'], inputs: ['data'], outputs: ['*.txt'], env: ['X=1'],
+    command: 'echo of $OMERTA_ARG >&2; [ "$OMERTA_ARG" = none ] || echo $(cat data) $OMERTA_ARG $X $MODE $(id -u) >result.txt'});
   assert.deepEqual([job.state, job.succeeded, job.failed, job.credits], ['done', 1, 1, '0'], JSON.stringify(job));
   assert.match(job.first_failures[0].problem, /matches nothing/);
   assert.equal(await text('result_read', {run: job.results, file: '0/result.txt'}), 'input a b 1 batch 77\n');
+  assert.deepEqual(job.rows[0], {task: 0, argument: 'a b', exit_code: 0, error_output: 'of a b\n', files: {'result.txt': 21}});
+  assert.deepEqual((await call('swarm_results', {job: job.job, failed_only: true})).rows.map(row => row.task), [1]);
+  const log = await call('swarm_logs', {job: job.job, task: 1, error_offset: 3});
+  assert.deepEqual([log.running, log.error_output], [false, 'none\n']);
+  await assert.rejects(call('swarm_results', {job: job.job.slice(0, 4)}), /you have no job/);
   assert.deepEqual((await call('swarm_status')).jobs, [job.job]);
 }
 
 try {
   assert.ok((await client.listTools()).tools.some(tool => tool.name === 'swarm_run'));
+  assert.equal((await call('node_status')).ready, true);
+  assert.ok('payments' in await call('node_wallet'));
+  assert.ok(!(await client.listTools()).tools.some(tool => tool.name.includes('pay')));
   assert.deepEqual((await call('machine_images')).map(image => image.name), ['app', 'small']);
   await assert.rejects(call('machine_rent', {minutes: 5, image: 'ubuntu'}), /app, small/);
   const {handle} = await call('machine_rent', {minutes: 15, memory_mib: 192, image: 'app', background: true});

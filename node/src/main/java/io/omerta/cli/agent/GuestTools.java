@@ -1,5 +1,7 @@
 package io.omerta.cli.agent;
 
+import io.omerta.node.rent.shell.Streams;
+import io.omerta.node.api.TaskPlan;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -46,7 +48,9 @@ final class GuestTools {
                         "Runs a line of sh on your VM. Returns the exit status and the output, of long output only the start and the end. Use background for commands that take over a minute.",
                         false,
                         MachineTools.machine()
-                                .text("command", "The line, such as: apt-get update && apt-get install -y jq")
+                                .text("command", "The line, such as: uname -a && ls /")
+                                .optionalText("cwd", "Its working directory (default: home, or the image's).")
+                                .optionalTexts("env", "Variables, each as NAME=VALUE.")
                                 .optionalText("input", "Standard input of the command.")
                                 .optionalNumber(
                                         "seconds",
@@ -59,14 +63,8 @@ final class GuestTools {
                         "machine_output",
                         "Reports on a background call. For a command it returns the next piece of each stream, and the exit status once it has ended. For other calls it returns their result.",
                         true,
-                        handle().optionalNumber(
-                                        "offset", 0, OFFSET_MAX, "The next_offset of the last answer (default: 0).")
-                                .optionalNumber(
-                                        "error_offset",
-                                        0,
-                                        OFFSET_MAX,
-                                        "The next_error_offset of the last answer (default: 0).")
-                                .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
+                        withOffsets(handle())
+.optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
                         (arguments, say) -> telling(say).output(arguments)),
                 new AgentTool(
                         "machine_kill",
@@ -147,6 +145,11 @@ final class GuestTools {
         return MachineTools.machine().text("path", "Path on the VM.");
     }
 
+    static ToolInput withOffsets(ToolInput input) {
+        return input.optionalNumber("offset", 0, OFFSET_MAX, "The last next_offset (default: 0).")
+                .optionalNumber("error_offset", 0, OFFSET_MAX, "The last next_error_offset (default: 0).");
+    }
+
     private static ToolInput handle() {
         return new ToolInput().text("handle", "From a call with background: true.");
     }
@@ -157,15 +160,15 @@ final class GuestTools {
 
     private String run(ToolArguments arguments) throws IOException, InterruptedException {
         String id = running(arguments);
+        String line = GuestCommand.within(arguments.text("cwd"), TaskPlan.variables(arguments.texts("env")), arguments.text("command"));
         if (!arguments.flag(BackgroundCalls.ARGUMENT)) {
             return withNotice(
                     id,
-                    work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600)));
+                    work.run(id, line, arguments.text("input"), arguments.number("seconds", 600)));
         }
         String name = GuestCommand.newName();
         new GuestCommand(machines, id, name)
-                .start(
-                        arguments.text("command"),
+                .start(line,
                         arguments.text("input").getBytes(StandardCharsets.UTF_8),
                         arguments.number("seconds", 0));
         return BackgroundCalls.started(id + "-" + name);
@@ -193,9 +196,13 @@ final class GuestTools {
 
     private String output(ToolArguments arguments) throws Exception {
         Matcher handle = COMMAND_HANDLE.matcher(arguments.text("handle"));
-        return handle.matches()
-                ? withNotice(handle.group(1), work.output(handle.group(1), command(handle), arguments))
-                : background.await(arguments.text("handle"), arguments.number("wait_seconds", 0));
+        long seconds = arguments.number("wait_seconds", 0);
+        if (!handle.matches()) {
+            return background.await(arguments.text("handle"), seconds);
+        }
+        Streams streams = command(handle)
+                .output(arguments.number("offset", 0), arguments.number("error_offset", 0), AnswerSize.PIECE_BYTES, seconds);
+        return withNotice(handle.group(1), MachineWork.streams(streams.state(), streams));
     }
 
     private String kill(String text) throws Exception {

@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import io.omerta.node.rent.shell.Streams;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.RentedMachines;
@@ -15,7 +16,6 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /** What an agent does on a machine: commands and files. */
@@ -48,40 +48,25 @@ final class MachineWork {
                 .toPrettyString();
     }
 
-    /** The state and the next output of a background command. The state is read first, so that no output follows an exit code. */
-    String output(String id, GuestCommand command, ToolArguments arguments) throws IOException, InterruptedException {
-        OptionalInt status = command.await(arguments.number("wait_seconds", 0));
-        ObjectNode answer = JSON.createObjectNode().put("running", status.isEmpty());
-        status.ifPresent(code -> answer.put("exit_code", code));
-        GuestFiles files = new GuestFiles(machines, id);
-        long offset = arguments.number("offset", 0);
-        long errorOffset = arguments.number("error_offset", 0);
-        GuestFiles.Piece out = files.read(command.outputFile(), offset, AnswerSize.PIECE_BYTES);
-        GuestFiles.Piece err = files.read(command.errorFile(), errorOffset, AnswerSize.PIECE_BYTES);
-        return streams(answer, out, offset, err, errorOffset);
-    }
-
-    /** Adds as much of both streams as fits to an answer that says whether they are {@code running}. */
-    static String streams(ObjectNode answer, GuestFiles.Piece out, long offset, GuestFiles.Piece err, long errorOffset) {
+    /** Adds as much of both streams as fits to their {@link Streams#state}. */
+    static String streams(ObjectNode state, Streams streams) {
         IntFunction<String> withLength = length -> {
-            ObjectNode whole = answer.deepCopy();
-            boolean hasMore = addStream(whole, "", out, offset, length);
- hasMore |= addStream(whole, "error_", err, errorOffset, length);
-            return (hasMore ? whole.put("more", "call again with next_offset and next_error_offset") : whole)
-                    .toPrettyString();
+            ObjectNode answer = state.deepCopy();
+            addStream(answer, "", streams.out().first(length), streams.isRunning());
+            addStream(answer, "error_", streams.err().first(length), streams.isRunning());
+            if (streams.out().first(length).hasMore() || streams.err().first(length).hasMore()) {
+                answer.put("more", "call again with next_offset and next_error_offset");
+            }
+            return answer.toPrettyString();
         };
         return withLength.apply(AnswerSize.mostFor(AnswerSize.PIECE_BYTES, withLength));
     }
 
-    /** Returns whether more has been written already. */
-    private static boolean addStream(ObjectNode answer, String prefix, GuestFiles.Piece piece, long offset, int length) {
-        GuestFiles.Piece first = piece.first(length);
-        boolean hasMore = first.hasMore(offset);
-        byte[] bytes = bytes(first, hasMore || answer.path("running").asBoolean());
+    private static void addStream(ObjectNode answer, String prefix, GuestFiles.Piece piece, boolean isRunning) {
+        byte[] bytes = bytes(piece, isRunning || piece.hasMore());
         answer.put(prefix + "output", new String(bytes, StandardCharsets.UTF_8))
-                .put("next_" + prefix + "offset", offset + bytes.length)
+                .put("next_" + prefix + "offset", piece.offset() + bytes.length)
                 .put("total_" + prefix + "bytes", piece.totalBytes());
-        return hasMore;
     }
 
     /** @param length 0 for as much as fits an answer */
@@ -94,7 +79,7 @@ final class MachineWork {
         }
         // Files in /sys state more than they have.
         IntFunction<String> withLength = each ->
-                answer(piece.first(each), offset, piece.content().remaining() >= each && piece.first(each).hasMore(offset));
+                answer(piece.first(each), offset, piece.content().remaining() >= each && piece.first(each).hasMore());
         return withLength.apply(length == 0 ? AnswerSize.mostFor(asked, withLength) : length);
     }
 

@@ -148,8 +148,7 @@ public final class McpCommand implements Callable<Integer> {
                 WarmProgram worker = new WarmProgram(confinement)) {
             MachineTools rentals = new MachineTools(
                     machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
-            List<AgentTool> tools = new ArrayList<>(rentals.tools(node.folder().machineSocket(), out));
-            tools.replaceAll(ToolAdvice::around);
+            List<AgentTool> tools = new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out));
             Stream.of(
                             new ScenarioTools(new ChildProgram(confinement), out).tools(),
                             new ChallengeTools(worker, out).tools())

@@ -1,5 +1,9 @@
 package io.omerta.cli.machine;
 
+import io.omerta.cli.terminal.CliExit;
+import java.util.Map;
+import picocli.CommandLine.Option;
+import io.omerta.node.api.VmRequests;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.Terminal;
@@ -25,6 +29,14 @@ final class MachineExecCommand implements Callable<Integer>, TidyEnd.Wanted {
     @Mixin
     private MachineDeskOptions desk;
 
+    @Mixin
+    private CommandContextOptions context;
+
+    @Option(
+            names = "--background",
+            description = "Start it without input, and print its name for \"machine output\" and \"machine kill\".")
+    private boolean isBackground;
+
     @Parameters(index = "0", paramLabel = "ID", description = "The VM's id, or a prefix of it.")
     private String id = "";
 
@@ -41,6 +53,14 @@ final class MachineExecCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.to(desk, id).execute(RemoteCommand.line(spec, command), terminal);
+        String line = context.around(RemoteCommand.line(spec, command));
+        if (!isBackground) {
+            return MachineSsh.to(desk, id).execute(line, terminal);
+        }
+        terminal.out()
+                .println(desk.ask(new VmRequests.Exec(id, line, new byte[0], 0, "", Map.of(), true))
+                        .path("process")
+                        .asText());
+        return CliExit.HELD.code();
     }
 }

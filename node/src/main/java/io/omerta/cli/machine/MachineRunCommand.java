@@ -38,6 +38,9 @@ final class MachineRunCommand implements Callable<Integer> {
     @Mixin
     private MachineWaitOption wait;
 
+    @Mixin
+    private CommandContextOptions context;
+
     @Option(
             names = "--entrypoint",
             paramLabel = "PROGRAM",
@@ -61,8 +64,7 @@ final class MachineRunCommand implements Callable<Integer> {
         String image = request.image();
         String line = ContainerImages.start(desk.folder(), image)
                 .line(command.isEmpty() ? null : RemoteCommand.line(spec, command), entrypoint)
-                .orElseThrow(
-                        () -> new InvalidInputException("COMMAND is missing, and no Entrypoint or Cmd of an image \""
+                .map(context::around).orElseThrow(() -> new InvalidInputException("COMMAND is missing, and no Entrypoint or Cmd of an image \""
                                 + image + "\" applies; give one, as in \"omerta machine run -- uname -a\""));
         return desk.borrow(request, terminal.err()::println, rented -> runOn(rented, line));
     }

@@ -97,7 +97,7 @@ class McpCommandTest {
     @Test
     void everyToolSaysWhatItDoesAndTakes() {
         List<Tool> tools = client.listTools().tools();
-        assertEquals(27, tools.size());
+        assertEquals(31, tools.size());
         for (Tool tool : tools) {
             assertTrue(tool.description().length() > 20, tool.name());
             assertEquals("object", tool.inputSchema().get("type"), tool.name());

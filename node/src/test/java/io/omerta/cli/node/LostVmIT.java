@@ -256,7 +256,7 @@ class LostVmIT {
             String file = "" + Files.write(folder.resolve("large-" + id), large);
             lost(
                     "API exec with a limit of 1 s",
-                    () -> DeskClient.ask(socket, new VmRequests.Exec(id, "true", new byte[0], 1)));
+                    () -> DeskClient.ask(socket, new VmRequests.Exec(id, "true", new byte[0], 1, "", Map.of(), false)));
             lost("API upload", () -> DeskClient.ask(socket, new VmRequests.Upload(id, file, "large")));
             lost("MCP kill", () -> tool("machine_kill", Map.of("handle", handle)));
             lost("MCP read", () -> tool("machine_read_file", Map.of("machine", id, "path", "/init")));

@@ -99,6 +99,23 @@ public final class JobRequests {
     /** Asks how many tasks have succeeded and failed. */
     public record JobOutcome(String id) implements Request {}
 
+    /** Asks for a row of each task that has ended, from the task {@code from} on, with the last {@code bytes} of its streams. */
+    public record JobTable(
+            String id,
+            @Default int from,
+            @Default("" + JobTable.ROWS_MAX) int rows,
+            @Default("" + JobTable.BYTES_USUAL) int bytes,
+            @Default boolean failedOnly)
+            implements Request {
+        public static final int ROWS_MAX = 200;
+        public static final int BYTES_USUAL = 200;
+        public static final int BYTES_MAX = 16 << 10;
+    }
+
+    /** Asks for the logs of a task's latest attempt. The offsets count only if that is still {@code attempt}, or this is 0. */
+    public record JobLog(String id, int task, @Default int attempt, @Default long offset, @Default long errorOffset)
+            implements Request {}
+
     public record HoldJob(String id) implements Request {}
 
     public record EndJob(String id) implements Request {}

@@ -1,5 +1,6 @@
 package io.omerta.node.api;
 
+import java.util.Map;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -112,9 +113,35 @@ public final class VmRequests {
     /** Asks whether a connection has brought all that the VM sent. */
     public record Ended(String connection) implements Request {}
 
-    /** @param seconds after which the command is killed; 0 for no limit */
+    /**
+     * @param seconds after which the command is killed; 0 for no limit
+     * @param background whether the answer comes at once, and names the {@code process}
+     */
     @SuppressWarnings("ArrayRecordComponent") // requests are not compared
-    public record Exec(String id, String line, @Default byte[] input, @Default long seconds) implements Request {}
+    public record Exec(
+            String id,
+            String line,
+            @Default byte[] input,
+            @Default long seconds,
+            @Default String cwd,
+            @Default Map<String, String> env,
+            @Default boolean background)
+            implements Request {}
+
+    /** @param waitSeconds for the end of the process */
+    public record ProcessOutput(
+            String id, String process, @Default long offset, @Default long errorOffset, @Default long waitSeconds)
+            implements Request {}
+
+    public record KillProcess(String id, String process) implements Request {}
+
+    public record ReadFile(String id, String path, @Default long offset, @Default("" + ReadFile.LENGTH_MAX) int length)
+            implements Request {
+        public static final int LENGTH_MAX = 4 << 20;
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    public record WriteFile(String id, String path, byte[] content) implements Request {}
 
     public record Upload(String id, String local, String path) implements Request {}
 

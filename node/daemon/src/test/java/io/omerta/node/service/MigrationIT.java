@@ -88,7 +88,7 @@ class MigrationIT {
                 Stream.of("+1", "-1", "-1.125", "+2.25", "-4", "+20", "+20")
                         .sorted()
                         .toList(),
-                net.ask("cat", "payments").path("payments").findValuesAsText("credits").stream()
+                net.ask("cat", "history").path("payments").findValuesAsText("credits").stream()
                         .sorted()
                         .toList(),
                 "each payment once");

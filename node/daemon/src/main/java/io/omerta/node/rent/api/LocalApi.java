@@ -1,5 +1,6 @@
 package io.omerta.node.rent.api;
 
+import io.omerta.node.rent.shell.Streams;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -40,6 +41,7 @@ final class LocalApi {
     private final SwarmCommands swarms;
     private final Routes commands;
     private final RentedMachines machines;
+    private final Path socket;
     private final Path nodeFolder;
     private final Map<String, Pool> pools = new ConcurrentHashMap<>();
 
@@ -52,7 +54,8 @@ final class LocalApi {
         this.consumer = consumer;
         this.jobs = jobs;
         this.commands = commands;
-        this.machines = new RentedMachines(socket);
+        this.socket = socket;
+ this.machines = new RentedMachines(socket);
         this.nodeFolder = socket.resolveSibling("..");
     }
 
@@ -60,6 +63,10 @@ final class LocalApi {
         Routes onVms = new Routes()
                 .and(commands)
                 .lasting(VmRequests.Exec.class, this::exec)
+                .lasting(VmRequests.ProcessOutput.class, this::output)
+                .lasting(VmRequests.KillProcess.class, this::kill)
+                .lasting(VmRequests.ReadFile.class, this::read)
+                .lasting(VmRequests.WriteFile.class, this::write)
                 .lasting(VmRequests.Upload.class, this::upload)
                 .lasting(VmRequests.Download.class, this::download)
                 .lasting(JobRequests.StartPool.class, this::pool)
@@ -68,6 +75,11 @@ final class LocalApi {
                 .prompt(VmRequests.Version.class, request -> object().put("api", Commands.VERSION)
                         .put("ready", true))
                 .prompt(VmRequests.Images.class, request -> images())
+                .prompt(JobRequests.JobTable.class, request -> JobOutput.of(socket, request.id()).table(request))
+                .prompt(JobRequests.JobLog.class, request -> {
+                    JobOutput.Log log = JobOutput.of(socket, request.id()).log(request, Streams.BYTES_MAX);
+                    return log.streams().toJson().put("attempt", log.attempt());
+                })
                 .and(swarms.routes(new JobInputs(nodeFolder)))
                 .and(onVms);
     }
@@ -114,13 +126,44 @@ final class LocalApi {
     }
 
     private JsonNode exec(VmRequests.Exec request, Client client) throws Exception {
-        GuestCommand command = new GuestCommand(telling(client), machine(request.id()), GuestCommand.newName());
+        String name = GuestCommand.newName();
+        GuestCommand command = new GuestCommand(telling(client), machine(request.id()), name);
+        String line = GuestCommand.within(request.cwd(), request.env(), request.line());
+        if (request.background()) {
+            command.start(line, request.input(), request.seconds());
+            return object().put("process", name);
+        }
 
         try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(request.id()), client)) {
             GuestCommand.Exit exit = client.whileConnected(() -> command.run(
-                    request.line(), request.input(), request.seconds(), events(client, "out"), events(client, "err")));
+                    line, request.input(), request.seconds(), events(client, "out"), events(client, "err")));
             return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
         }
+    }
+
+    private JsonNode output(VmRequests.ProcessOutput request, Client client) throws Exception {
+        GuestCommand command = new GuestCommand(telling(client), machine(request.id()), request.process());
+        return client.whileConnected(() ->
+                        command.output(request.offset(), request.errorOffset(), Streams.BYTES_MAX, request.waitSeconds()))
+                .toJson();
+    }
+
+    private JsonNode kill(VmRequests.KillProcess request, Client client) throws IOException, InterruptedException {
+        return object().put("exit_code", new GuestCommand(telling(client), machine(request.id()), request.process()).kill());
+    }
+
+    private JsonNode read(VmRequests.ReadFile request, Client client) throws Exception {
+        if (request.length() > VmRequests.ReadFile.LENGTH_MAX) {
+            throw new RentException("\"length\" is at most " + VmRequests.ReadFile.LENGTH_MAX + "; read the rest from an offset");
+        }
+        GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
+        GuestFiles.Piece piece = client.whileConnected(() -> files.read(request.path(), request.offset(), request.length()));
+        return object().put("content", piece.bytes()).put("total_bytes", piece.totalBytes());
+    }
+
+    private JsonNode write(VmRequests.WriteFile request, Client client) throws IOException {
+        telling(client).write(machine(request.id()), request.path(), request.content());
+        return object();
     }
 
     private RentedMachines telling(Client client) {

@@ -1,5 +1,6 @@
 package io.omerta.node.rent.shell;
 
+import java.util.Map;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.swarm.DetachedScript;
@@ -30,11 +31,34 @@ public final class GuestCommand {
 
     /** @param name from {@link #newName} */
     public GuestCommand(RentedMachines machines, String machine, String name) {
+        if (!name.matches("[0-9a-f]{16}")) {
+            throw new RentException("a background command is named by the 16 hexadecimal digits that its start has returned");
+        }
         this.machines = machines;
         this.machine = machine;
         this.mark = "OMERTA_CALL=" + name;
         this.groupFile = "/tmp/.omerta-group-" + name;
         this.detached = new DetachedScript(name);
+    }
+
+    /**
+     * A line that runs in a folder and with variables. It exits with status 126 if the folder cannot be entered.
+     *
+     * @param folder empty for the usual one
+     */
+    public static String within(String folder, Map<String, String> variables, String line) {
+        StringBuilder prefix = new StringBuilder();
+        if (!folder.isEmpty()) {
+            String path = RentedMachines.fromHome(folder);
+            prefix.append("cd " + RentedMachines.quoted(path.startsWith("/") ? path : "./" + path) + " || exit 126; ");
+        }
+        variables.forEach((name, value) -> {
+            if (!name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
+                throw new RentException("\"" + name + "\" is not a variable name; use letters, digits and underscores");
+            }
+            prefix.append("export " + name + "=" + RentedMachines.quoted(value) + "; ");
+        });
+        return prefix + line;
     }
 
     /** Sixteen random hexadecimal digits. */
@@ -54,7 +78,7 @@ public final class GuestCommand {
                 .use(
                         seconds,
                         shell -> shell.run(
-                                timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
+                                timed(asArgument(shell, line), seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
         try {
             int status = call.await();
             return new Exit(
@@ -71,7 +95,7 @@ public final class GuestCommand {
 
     /** Starts the command so that it survives this program. */
     public void start(String line, byte[] input, long seconds) throws IOException, InterruptedException {
-        RentedMachines.Result started = script(detached.start(timed(line, seconds)), input, 0);
+        RentedMachines.Result started = script(shell -> detached.start(timed(asArgument(shell, line), seconds)), input, 0);
         if (started.exitCode() != 0) {
             throw new RentException("the command did not start; /tmp of the VM may be full. " + started.err());
         }
@@ -88,7 +112,7 @@ public final class GuestCommand {
         if (!state.matches("[0-9]{1,3}")) {
             throw new RentException(
                     "the VM has no result of this command: the handle is wrong, or the VM ran out of memory. Any output is in "
-                            + outputFile());
+                            + detached.output());
         }
         return OptionalInt.of(Integer.parseInt(state));
     }
@@ -105,25 +129,39 @@ public final class GuestCommand {
                 "the command has not ended " + KILLING_SECONDS + " s after it was killed; release the VM to end it"));
     }
 
-    /** The file on the VM with the standard output of a started command. */
-    public String outputFile() {
-        return detached.output();
+    /** A piece of each stream of a started command. The status is read first, so that no output follows it. */
+    public Streams output(long offset, long errorOffset, int bytesMax, long waitSeconds) throws IOException, InterruptedException {
+        OptionalInt status = await(waitSeconds);
+        GuestFiles files = new GuestFiles(machines, machine);
+        return new Streams(
+                status.isEmpty(),
+                status,
+                files.read(detached.output(), offset, bytesMax),
+                files.read(detached.errors(), errorOffset, bytesMax));
     }
 
-    /** The file with its standard error. */
-    public String errorFile() {
-        return detached.errors();
+    /** Linux limits an argument to 128 KiB, and each level of quotes adds to a line. */
+    private static String asArgument(MachineShell shell, String line) throws IOException {
+        return MachineShell.isTooLong(line) ? shell.store(line) : line;
+    }
+
+    private interface Script {
+        String text(MachineShell shell) throws IOException;
+    }
+
+    private RentedMachines.Result script(String line, byte[] input, long seconds) throws IOException, InterruptedException {
+        return script(shell -> line, input, seconds);
     }
 
     /** @param seconds that it takes at most on a sound VM; 0 if that is not known */
-    private RentedMachines.Result script(String line, byte[] input, long seconds)
+    private RentedMachines.Result script(Script script, byte[] input, long seconds)
             throws IOException, InterruptedException {
         OutputEnds out = new OutputEnds(NOTE_BYTES);
         OutputEnds err = new OutputEnds(NOTE_BYTES);
         int status = new Uninterrupted<>(() -> machines.to(machine)
                         .use(
                                 seconds,
-                                shell -> shell.run(line, new ByteArrayInputStream(input), new Foreground(out, err))))
+                                shell -> shell.run(script.text(shell), new ByteArrayInputStream(input), new Foreground(out, err))))
                 .await();
         return new RentedMachines.Result(status, out.text(), err.text(), out.isCut() || err.isCut());
     }

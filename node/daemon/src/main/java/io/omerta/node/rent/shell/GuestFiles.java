@@ -28,16 +28,26 @@ public final class GuestFiles {
 
     private final VmCalls connection;
 
-    /** A piece of a file, and the size of the whole file. */
-    public record Piece(ByteBuffer content, long totalBytes) {
+    /** A piece of a file from an offset on, and the size of the whole file. */
+    public record Piece(long offset, ByteBuffer content, long totalBytes) {
         /** At most so many bytes of it. */
         public Piece first(int bytes) {
-            return new Piece(content.slice(0, Math.min(bytes, content.remaining())), totalBytes);
+            return new Piece(offset, content.slice(0, Math.min(bytes, content.remaining())), totalBytes);
         }
 
-        /** Whether the file goes on after this piece, which was read at an offset. */
-        public boolean hasMore(long offset) {
-            return offset + content.remaining() < totalBytes;
+        /** The offset of the next piece. */
+        public long end() {
+            return offset + content.remaining();
+        }
+
+        public boolean hasMore() {
+            return end() < totalBytes;
+        }
+
+        public byte[] bytes() {
+            byte[] bytes = new byte[content.remaining()];
+            content.get(0, bytes);
+            return bytes;
         }
     }
 
@@ -65,8 +75,7 @@ public final class GuestFiles {
             throw new RentException(path + ": the VM does not report its size");
         }
         int read = bytes.length - SIZE_DIGITS;
-        return new Piece(
-                ByteBuffer.wrap(bytes, SIZE_DIGITS, read).slice(),
+        return new Piece(offset, ByteBuffer.wrap(bytes, SIZE_DIGITS, read).slice(),
                 Math.max(Long.parseLong(size), read == 0 ? 0 : offset + read));
     }
 
