@@ -24,7 +24,7 @@ needs() { own apt-cache depends --important "$@" | sed -E 's/^ +(Pre)?Depends: /
 for arch in amd64 arm64; do
     own apt-get -qq update
     packages=$(
-        echo busybox-static dropbear-bin openssh-sftp-server
+        echo busybox-static dropbear-bin mawk openssh-sftp-server
         needs --recurse "linux-image-cloud-$arch" | grep -E '^linux-(image|binary|modules)-[0-9]'
         { needs --recurse dropbear-bin; needs openssh-sftp-server; } | grep -E '^z?lib'
     )

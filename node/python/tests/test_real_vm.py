@@ -150,3 +150,14 @@ def test_a_program_reads_the_status_and_pays_once(node):
     first, again = (node.pay(payee, "0.25", id="invoice 7") for _ in range(2))
     assert (first["paid_before"], again["paid_before"]) == (False, True)
     assert len(list(node.history())) == len(node.wallet()["payments"]) == 1
+
+
+def test_the_small_image_has_an_awk_with_mathematics_and_a_wget_with_timeouts(vm):
+    assert vm.run("awk 'BEGIN { print sqrt(2) }'; echo 1 | xargs awk 'BEGIN { print 2 ^ 3 }'").stdout == "1.41421\n8\n"
+    vm.run("mkdir www; echo page >www/index.html; httpd -p 8081 -h www; sleep 60 | nc -l -p 8082 >/dev/null &")
+    for options in ("-q -T 4", "-qT4", "--timeout=4 -q", "-q"):
+        assert vm.run(f"wget {options} -O - http://127.0.0.1:8081/").stdout == "page\n"
+    assert vm.run("busybox wget -qO - http://127.0.0.1:8081/").stdout == "page\n"
+    silent = vm.run("wget -qT 1 -O - http://127.0.0.1:8082/", check=False, timeout=30)
+    assert (silent.exit_code, silent.stderr) == (1, "wget: download timed out\n")
+    assert "whole number" in vm.run("wget -T", check=False).stderr

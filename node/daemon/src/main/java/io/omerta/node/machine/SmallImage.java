@@ -28,18 +28,19 @@ public final class SmallImage {
     /** The name of the default image. */
     public static final String NAME = "small";
 
-    private static final List<String> PROGRAMS = List.of("busybox-static", "dropbear-bin");
+    private static final List<String> PROGRAMS = List.of("busybox-static", "dropbear-bin", "mawk");
 
     /** Its package depends on the whole SSH client, which it does not use. */
     private static final String SFTP_PACKAGE = "openssh-sftp-server";
 
     /** The first files of the initramfs. */
-    private static final List<String> SCRIPTS = List.of("init", "bin/nohup", "bin/enter");
+    private static final List<String> SCRIPTS = List.of("init", "bin/nohup", "bin/enter", "usr/bin/wget");
 
     /** Stands in the {@code init} of every version, which is the first file of its archive. */
     private static final String INIT_MARK = "# The first program of a small machine";
 
     private static final int HEADER_BYTES_MAX = 1_024;
+    private static final int APPLET_TABLE_BYTES_MAX = 4_096;
 
     private static final List<String> DRIVERS =
             List.of("virtio_pci", "virtio_net", "virtio_rng", "virtio_blk", "squashfs", "overlay", "ext4");
@@ -147,7 +148,7 @@ public final class SmallImage {
     }
 
     private static byte[] script(String path) throws IOException {
-        String name = path.substring(path.indexOf('/') + 1);
+        String name = path.substring(path.lastIndexOf('/') + 1);
         try (InputStream script = Objects.requireNonNull(SmallImage.class.getResourceAsStream(name))) {
             return script.readAllBytes();
         }
@@ -202,11 +203,14 @@ public final class SmallImage {
             text(archive, "etc/group", "root:x:0:\n");
             text(archive, "etc/resolv.conf", "nameserver 10.0.2.3\n");
             archive.file("bin/busybox", Files.readAllBytes(busybox), true);
+            archive.file("usr/lib/busybox", withoutReplaced(Files.readAllBytes(busybox)), true);
+            Path awk = tree.file("mawk");
+            archive.file("usr/bin/awk", Files.readAllBytes(awk), true);
             archive.file("usr/sbin/dropbear", Files.readAllBytes(dropbear), true);
             archive.folder("etc/dropbear");
             Path sftp = tree.file("sftp-server");
             archive.file("usr/lib/sftp-server", Files.readAllBytes(sftp), true);
-            Set<Path> libraries = tree.libraries(List.of(dropbear, sftp));
+            Set<Path> libraries = tree.libraries(List.of(dropbear, sftp, awk));
             // The SFTP server looks up its user as the nsswitch.conf of a root disk says.
             tree.find("libnss_compat.so.2"::equals).ifPresent(libraries::add);
             for (Path library : libraries) {
@@ -224,6 +228,22 @@ public final class SmallImage {
             }
             text(archive, "modules/order", order.toString());
         }
+    }
+
+    /**
+     * Debian's static BusyBox runs its own applets whatever is in PATH, and its awk has no mathematics. The copy that is the shell
+     * therefore knows some by another name, whose capital last letter keeps the table sorted.
+     */
+    private static byte[] withoutReplaced(byte[] busybox) {
+        String text = new String(busybox, StandardCharsets.ISO_8859_1);
+        int table = text.indexOf("\0ash\0awk\0");
+        for (String applet : List.of("awk", "busybox", "wget")) {
+            int at = table < 0 ? -1 : text.indexOf("\0" + applet + "\0", table);
+            if (at >= 0 && at - table < APPLET_TABLE_BYTES_MAX) {
+                busybox[at + applet.length()] = (byte) Character.toUpperCase(applet.charAt(applet.length() - 1));
+            }
+        }
+        return busybox;
     }
 
     private static void text(Initramfs archive, String path, String content) throws IOException {
