@@ -43,6 +43,17 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
             "/proc");
 
     private static final String SANDBOX = "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny";
+    private static final String EMPTY_DISK = "driver=null-co,read-zeroes=on";
+    private static final int WORDS_BYTES = 200;
+
+    /** How a VM comes up. */
+    enum Start {
+        COLD,
+        /** Boots for no renter, with empty disks and an unplugged card, and waits to be saved. */
+        BLANK,
+        /** From such a saved state, which it reads at {@link SavedState#SOCKET}. */
+        WARM
+    }
 
     /**
      * Gives the whole line, to be run in the machine's folder.
@@ -56,7 +67,9 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
             Order order,
             ImageStore images,
             Accelerator accelerator,
-            @Nullable ScratchDisk scratch) {
+            @Nullable ScratchDisk scratch,
+            Start start) {
+        boolean isBlank = start == Start.BLANK;
         List<String> command = new ArrayList<>();
         if (confined) {
             command.addAll(List.of("bwrap", "--bind", folder.toAbsolutePath().toString(), "/m", "--chdir", "/m"));
@@ -67,16 +80,19 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         }
         Map<Image.Role, String> parts = new EnumMap<>(Image.Role.class);
         for (Image.Part part : order.image().parts()) {
-            parts.put(
-                    part.role(),
-                    shown(
-                            images.seenBy(order).file(part),
-                            "/" + part.role().name().toLowerCase(Locale.ROOT),
-                            command));
+            if (!(isBlank && part.role() == Image.Role.ROOT)) {
+                parts.put(
+                        part.role(),
+                        shown(
+                                images.seenBy(order).file(part),
+                                "/" + part.role().name().toLowerCase(Locale.ROOT),
+                                command));
+            }
         }
         String key = scratch == null ? "" : shown(scratch.key(), "/key", command);
-        Optional<String> inputs =
-                order.inputsFile(images).filter(Files::isReadable).map(file -> shown(file, "/inputs", command));
+        Optional<String> inputs = order.inputsFile(images)
+                .filter(Files::isReadable)
+                .map(file -> isBlank ? EMPTY_DISK : "file=" + value(shown(file, "/inputs", command)) + ",format=raw");
         command.addAll(List.of(program, "-name", name, "-machine", board()));
         command.addAll(accelerator.options(architecture));
         command.addAll(List.of(
@@ -91,15 +107,18 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         String cloud = parts.get(Image.Role.CLOUD);
         command.addAll(
                 cloud == null
-                        ? fromKernel(order, parts, scratch)
+                        ? fromKernel(order, parts, scratch, start)
                         : fromCloudImage(cloud, Objects.requireNonNull(scratch)));
-        inputs.ifPresent(file -> command.addAll(inputsDisk(file)));
+        inputs.ifPresent(source -> command.addAll(inputsDisk(source)));
         command.addAll(List.of("-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r"));
         command.addAll(List.of(
                 "-netdev",
-                "stream,id=n0,server=off,addr.type=unix,addr.path=nic",
+                isBlank ? "hubport,id=n0,hubid=0" : "stream,id=n0,server=off,addr.type=unix,addr.path=nic",
                 "-device",
                 "virtio-net-pci,netdev=n0,romfile=,mac=" + Addresses.MACHINE_CARD));
+        if (start == Start.WARM) {
+            command.addAll(List.of("-incoming", "unix:" + SavedState.SOCKET));
+        }
         return command;
     }
 
@@ -134,8 +153,15 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         return confined ? inside : outside;
     }
 
-    private List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch) {
-        String root = parts.get(Image.Role.ROOT);
+    private List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch, Start start) {
+        boolean hasRoot = order.image().part(Image.Role.ROOT).isPresent();
+        boolean hasScratch = order.size().scratchBytes() > 0;
+        String words = start == Start.BLANK
+                ? ""
+                : "omerta.ssh=" + order.sshKey()
+                        + (order.number() == Order.ALONE ? "" : " omerta.number=" + order.number())
+                        + (hasRoot ? " omerta.root=1" : "")
+                        + (hasScratch ? " omerta.scratch=" + (hasRoot ? "vdb" : "vda") : "");
         List<String> options = new ArrayList<>();
         options.addAll(List.of("-kernel", Objects.requireNonNull(parts.get(Image.Role.KERNEL))));
         options.addAll(List.of("-initrd", Objects.requireNonNull(parts.get(Image.Role.INITRAMFS))));
@@ -143,17 +169,21 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
                 "-append",
                 // On a busy host the emulated timer ticks late, and the kernel's test of it would panic.
                 (architecture == Architecture.AMD64 ? "no_timer_check console=ttyS0" : "console=ttyAMA0")
-                        + " quiet panic=-1 omerta.ssh=" + order.sshKey()
-                        + (order.number() == Order.ALONE ? "" : " omerta.number=" + order.number())
-                        + (root == null ? "" : " omerta.root=1")
-                        + (scratch == null ? "" : " omerta.scratch=" + (root == null ? "vda" : "vdb"))));
-        if (root != null) {
-            options.addAll(List.of("-drive", "file=" + value(root) + ",if=virtio,format=raw,readonly=on"));
+                        + " quiet panic=-1 " + (start == Start.COLD ? words : "omerta.wait=1")));
+        if (start != Start.COLD) {
+            // A saved state does not include this file's content, but the guest remembers its length.
+            options.addAll(List.of("-fw_cfg", "name=opt/omerta,string=" + words + " ".repeat(WORDS_BYTES - words.length())));
         }
-        if (scratch != null) {
+        if (hasRoot) {
+            String root = parts.get(Image.Role.ROOT);
+            options.addAll(List.of(
+                    "-drive", (root == null ? EMPTY_DISK : "file=" + value(root) + ",format=raw") + ",if=virtio,readonly=on"));
+        }
+        if (hasScratch) {
             options.addAll(List.of(
                     "-drive",
-                    "file=" + scratch.file().getFileName() + ",if=virtio,format=luks,key-secret=k,discard=unmap"));
+                    (scratch == null ? EMPTY_DISK : "file=" + scratch.file().getFileName() + ",format=luks,key-secret=k")
+                            + ",if=virtio,discard=unmap"));
         }
         return options;
     }
@@ -177,9 +207,9 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
     }
 
     /** In a late slot, so that the other disks keep their names. */
-    private static List<String> inputsDisk(String file) {
+    private static List<String> inputsDisk(String source) {
         return List.of(
-                "-drive", "file=" + value(file) + ",if=none,id=inputs,format=raw,readonly=on",
+                "-drive", source + ",if=none,id=inputs,readonly=on",
                 "-device", "virtio-blk-pci,drive=inputs,addr=0x10,serial=" + Order.INPUTS_SERIAL);
     }
 

@@ -40,6 +40,7 @@ final class QemuMachine implements Machines.Running {
     }
 
     private final Hash session;
+    private final Order order;
     private final Tunnels tunnels;
     private final Launcher launcher;
     private final Signer signer;
@@ -48,6 +49,7 @@ final class QemuMachine implements Machines.Running {
     private final Standstill standstill;
     private final CardSocket card;
     private @Nullable Guard guard;
+    private boolean hasTriedAccelerator;
     private volatile Start current = new Start();
     private volatile Optional<String> fallback = Optional.empty();
     private volatile Consumer<String> onTrouble = line -> {};
@@ -57,6 +59,7 @@ final class QemuMachine implements Machines.Running {
 
     QemuMachine(Hash session, Path folder, Order order, Tunnels tunnels, Launcher launcher) throws IOException {
         this.session = session;
+        this.order = order;
         this.tunnels = tunnels;
         this.launcher = launcher;
         this.madeOf = order.image().digest(order.size());
@@ -70,24 +73,53 @@ final class QemuMachine implements Machines.Running {
         }
     }
 
+    Order order() {
+        return order;
+    }
+
     /** By which the processes of a machine are found, also by a later life of the node. */
     static String nameOf(Hash session) {
         return "omerta-" + session.toHex().substring(0, 16);
     }
 
     /** Starts QEMU, after ending an earlier start. */
-    synchronized void start(Accelerator accelerator) throws IOException {
-        requireWanted();
+    void start(Accelerator accelerator) throws IOException {
+        start(accelerator, launcher);
+    }
+
+    /** Starts it from a saved state, and waits until the guest answers. */
+    void restore(Accelerator accelerator, Launcher warm, SavedState state, Path folder, long patienceNanos) throws IOException {
+        start(accelerator, warm);
+        state.send(folder, () -> {
+            requireWanted();
+            if (current.ended || bootNanos() > patienceNanos) {
+                throw new IOException("QEMU does not take it");
+            }
+        });
+        if (awaitAnswer(patienceNanos, () -> false) != Outcome.ANSWERED) {
+            throw new IOException("the guest does not answer");
+        }
+    }
+
+    /** Ends QEMU, and keeps all that another start needs. */
+    synchronized void stop() throws IOException {
         if (guard != null) {
             guard.end();
+            guard = null;
             Leftovers.end(nameOf(session));
             card.unplug(tunnels);
-            fallback = Optional.of("it is emulated, because it did not boot with the provider's accelerator")
-                    .filter(line -> accelerator == Accelerator.TCG);
         }
+    }
+
+    private synchronized void start(Accelerator accelerator, Launcher way) throws IOException {
+        requireWanted();
+        stop();
+        fallback = Optional.of("it is emulated, because it did not boot with the provider's accelerator")
+                .filter(line -> accelerator == Accelerator.TCG && hasTriedAccelerator);
+        hasTriedAccelerator |= accelerator != Accelerator.TCG;
         Start start = new Start();
         current = start;
-        guard = launcher.launch(accelerator);
+        guard = way.launch(accelerator);
         start.launched = System.nanoTime(); // the time for its disk is not the guest's
         started = true;
         guard.watch(start.console, () -> hasEnded(start));
@@ -96,7 +128,7 @@ final class QemuMachine implements Machines.Running {
         }
     }
 
-    private void requireWanted() throws IOException {
+    void requireWanted() throws IOException {
         if (unwanted) {
             throw new IOException("nobody wants it any more");
         }

@@ -1,5 +1,7 @@
 package io.omerta.node.machine;
 
+import java.util.Locale;
+import java.util.function.Consumer;
 import static io.omerta.node.machine.QemuMachine.nameOf;
 
 import io.omerta.node.compute.Machines;
@@ -29,6 +31,11 @@ public final class QemuMachines implements Machines {
     /** An accelerator that has not booted the small image by then never will. */
     private static final long TRIAL_NANOS = 30_000_000_000L;
 
+    private static final long RESTORE_NANOS = 60_000_000_000L;
+
+    /** What a saved state leaves of the disk. It has about 100 MiB itself. */
+    private static final long STATE_RESERVE_BYTES = 512L << 20;
+
     private final Tunnels tunnels;
     private final ImageStore images;
     private final Function<Hash, Optional<Order>> orders;
@@ -39,6 +46,7 @@ public final class QemuMachines implements Machines {
     private final DiskStock stock = new DiskStock();
     private final Map<Hash, QemuMachine> machines = new ConcurrentHashMap<>();
     private final Set<Hash> awaitingTrial = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable WarmStarts warmStarts;
     private volatile boolean triedWithoutImage;
     private volatile boolean bootHasFailed;
     private volatile long bootMillis;
@@ -82,18 +90,18 @@ public final class QemuMachines implements Machines {
     private QemuMachine add(Hash session, Path folder) throws IOException {
         Order order = orders.apply(session).orElseThrow(() -> new IOException("nobody has reserved it"));
         QemuMachine machine = new QemuMachine(
-                session, folder, order, tunnels, accelerator -> launch(session, folder, order, accelerator));
+                session, folder, order, tunnels, accelerator -> launch(session, folder, order, accelerator, QemuCommand.Start.COLD));
         machines.put(session, machine);
         return machine;
     }
 
-    private Guard launch(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
-        ScratchDisk scratch = disk(session, folder, order);
+    private Guard launch(Hash session, Path folder, Order order, Accelerator accelerator, QemuCommand.Start start) throws IOException {
+        ScratchDisk scratch = start == QemuCommand.Start.BLANK ? null : disk(session, folder, order);
         return Guard.start(
                 scopes.around(
-                        nameOf(session) + "-" + accelerator.word(),
+                        nameOf(session) + "-" + accelerator.word() + (start == QemuCommand.Start.COLD ? "" : "-" + start.name().toLowerCase(Locale.ROOT)),
                         order.size(),
-                        command.of(nameOf(session), folder, order, images, accelerator, scratch)),
+                        command.of(nameOf(session), folder, order, images, accelerator, scratch, start)),
                 folder,
                 order.size().spentDiskBytes(),
                 order.size().cpus());
@@ -131,6 +139,10 @@ public final class QemuMachines implements Machines {
         }
         try {
             QemuMachine machine = add(session, folder);
+            if (startsWarm(session, folder, machine, accelerator)) {
+                awaitUp(session, machine, BOOT_NANOS, true);
+                return machine;
+            }
             BootAttempts.run(accelerator, accelerators::isProven, (next, impatient) -> {
                 if (next != accelerator) {
                     doubt(accelerator);
@@ -149,6 +161,54 @@ public final class QemuMachines implements Machines {
             doubt(accelerator);
             throw e;
         }
+    }
+
+    /** Lets VMs start from saved states from now on. */
+    public void startWarm(Consumer<String> warn) {
+        warmStarts = new WarmStarts(warn);
+    }
+
+    private boolean startsWarm(Hash session, Path folder, QemuMachine machine, Accelerator accelerator) throws IOException {
+        WarmStarts warm = warmStarts;
+        Order order = machine.order();
+        if (warm == null || !accelerators.isProven(accelerator) || images.spareBytes() < 2 * STATE_RESERVE_BYTES) {
+            return false;
+        }
+        Optional<WarmStarts.Shape> shape = WarmStarts.Shape.of(order, images, accelerator);
+        return shape.isPresent() && warm.start(shape.get(), new WarmStarts.Vm() {
+            @Override
+            public SavedState save() throws IOException {
+                machine.stop();
+                long began = System.nanoTime();
+                Guard blank = launch(session, folder, order, accelerator, QemuCommand.Start.BLANK);
+                try {
+                    return SavedState.of(blank, folder, images.spareBytes() - STATE_RESERVE_BYTES, () -> {
+                        requireWanted();
+                        if (System.nanoTime() - began > BOOT_NANOS) {
+                            throw new IOException("the guest has not booted in time");
+                        }
+                    });
+                } finally {
+                    blank.end();
+                    Leftovers.end(nameOf(session));
+                }
+            }
+
+            @Override
+            public void restore(SavedState state) throws IOException {
+                machine.restore(
+                        accelerator,
+                        chosen -> launch(session, folder, order, chosen, QemuCommand.Start.WARM),
+                        state,
+                        folder,
+                        RESTORE_NANOS);
+            }
+
+            @Override
+            public void requireWanted() throws IOException {
+                machine.requireWanted();
+            }
+        });
     }
 
     private void doubt(Accelerator accelerator) {
@@ -246,6 +306,7 @@ public final class QemuMachines implements Machines {
     public void close() {
         accelerators.close();
         stock.close();
+        Optional.ofNullable(warmStarts).ifPresent(WarmStarts::close);
     }
 
     /** The last 64 KiB that a machine wrote to its console. */

@@ -24,6 +24,16 @@ final class Qmp {
         JsonNode unused = ask(socket, paused ? "stop" : "cont", JSON.createObjectNode());
     }
 
+    /** Begins to send the VM's state to a Unix socket. It runs on meanwhile, so a VM that reads the state runs at once. */
+    static void migrate(Path socket, String to) throws IOException {
+        JsonNode unused = ask(socket, "migrate", JSON.createObjectNode().put("uri", "unix:" + to));
+    }
+
+    /** Such as active, completed or failed. */
+    static String migration(Path socket) throws IOException {
+        return ask(socket, "query-migrate", JSON.createObjectNode()).path("status").asText();
+    }
+
     /** Whether the machine stands still because a write to its disk has found no room. */
     static boolean isStalled(Path socket) throws IOException {
         return ask(socket, "query-status", JSON.createObjectNode())

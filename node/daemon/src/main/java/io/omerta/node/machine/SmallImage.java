@@ -45,6 +45,9 @@ public final class SmallImage {
     private static final List<String> DRIVERS =
             List.of("virtio_pci", "virtio_net", "virtio_rng", "virtio_blk", "squashfs", "overlay", "ext4");
 
+    /** Without it, VMs boot each time. */
+    private static final String WARM_START_DRIVER = "qemu_fw_cfg";
+
     /** With Dropbear's default window, an upload would advance by only 24 KiB a round trip. */
     private static final String INITTAB =
             """
@@ -221,7 +224,12 @@ public final class SmallImage {
                     Files.readAllBytes(tree.file(loader.getFileName().toString())),
                     true);
             StringBuilder order = new StringBuilder();
-            Map<String, byte[]> modules = KernelModules.of(DRIVERS, tree);
+            List<String> drivers = new ArrayList<>(DRIVERS);
+            if (architecture == Architecture.AMD64) {
+                archive.file("bin/reseed", ReseedProgram.bytes(), true);
+                tree.find(name -> name.startsWith(WARM_START_DRIVER + ".ko")).ifPresent(module -> drivers.add(WARM_START_DRIVER));
+            }
+            Map<String, byte[]> modules = KernelModules.of(drivers, tree);
             for (Map.Entry<String, byte[]> module : modules.entrySet()) {
                 archive.file("modules/" + module.getKey() + ".ko", module.getValue(), false);
                 order.append(module.getKey()).append(".ko\n");

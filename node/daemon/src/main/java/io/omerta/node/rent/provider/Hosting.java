@@ -67,6 +67,7 @@ public final class Hosting implements AutoCloseable {
             ProviderService mine = new ProviderService(
                     offered, check, ports.images(), ports.asking(), Capacity.ofThisComputer(ports.images()));
             this.qemu = new QemuMachines(check, ports.tunnels(), ports.images(), mine::order);
+            qemu.startWarm(warn);
             this.sharedImage = new SharedImage(ports.images(), check.architecture(), ports.warn());
             this.providerService = mine;
         } else {
