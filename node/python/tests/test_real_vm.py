@@ -29,6 +29,12 @@ def vm(node):
     found.release()
 
 
+def until_rented(node, **options):
+    """A released VM keeps its place for a moment."""
+    until(lambda: node.offers()[0].available)
+    return node.rent(**options)
+
+
 def test_an_unknown_api_version_is_refused(node):
     with pytest.raises(OmertaError, match="version 1 of the local API, not 2"):
         ask(node._socket, "list", api=2)
@@ -161,3 +167,40 @@ def test_the_small_image_has_an_awk_with_mathematics_and_a_wget_with_timeouts(vm
     silent = vm.run("wget -qT 1 -O - http://127.0.0.1:8082/", check=False, timeout=30)
     assert (silent.exit_code, silent.stderr) == (1, "wget: download timed out\n")
     assert "whole number" in vm.run("wget -T", check=False).stderr
+
+
+CHANGES = r"""
+    set -e; mkdir -p 'a b/sub' empty; echo 1 >'a b/sub/é \ file'; ln 'a b/sub/é \ file' hard; ln -s /etc/passwd link
+    chmod 750 'a b'; echo 2 >/tmp/kept; head -c 3000000 /dev/urandom >large
+"""
+LISTING = (
+    "find . /tmp/kept | sort | while read -r f; do stat -c '%f %u %h %N' \"$f\"; done; cat hard; cat large | wc -c"
+)
+
+
+@pytest.mark.parametrize(("base", "gone"), [("small", "/bin/vi"), ("app", "/app/file")])
+def test_a_saved_vm_comes_back_with_its_changes_and_can_be_saved_again(node, base, gone):
+    options = {"memory_mib": 192, "allow": "none"}
+    with until_rented(node, image=base, **options) as first:
+        first.run(f"rm {gone}; mkdir work")
+        first.run(CHANGES, cwd="work")
+        listing = first.run(LISTING, cwd="work").stdout
+        saved = first.save(f"{base}-1", note="three megabytes")
+        with pytest.raises(OmertaError, match=r"already; choose another name.*remove_image"):
+            first.save(f"{base}-1")
+        first.run("touch 'line\nbreak'")
+        with pytest.raises(OmertaError, match="not saved: a file name has a line break"):
+            first.save("broken")
+    assert (saved.saved_from, saved.note, saved.saved_bytes // 100_000) == (base, "three megabytes", 30)
+    assert node.image(saved.name) == saved
+
+    with until_rented(node, image=saved.name, **options) as second:
+        assert second.run(LISTING, cwd="work").stdout == listing
+        second.run(f"[ ! -e {gone} ] && rm -r large 'a b' && echo 3 >'a b'", cwd="work")
+        again = second.save(f"{base}-2")
+    node.remove_image(saved.name)
+    with until_rented(node, image=again.name, **options) as third:
+        assert third.run(f"[ ! -e {gone} ] && ls && cat 'a b'", cwd="work").stdout == "a b\nempty\nhard\nlink\n3\n"
+    assert (again.saved_from, again.saved_bytes < 100_000) == (base, True)
+    node.remove_image(again.name)
+    assert node.images() == ["app", "small"]

@@ -4,6 +4,7 @@
 """
 
 from omerta._connection import NodeUnavailableError, OmertaError, VMLostError
+from omerta._image import Image
 from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult, TaskRow
 from omerta._node import Complaint, Node, Offer, Rental
 from omerta._options import Credits, VMOptions
@@ -20,6 +21,7 @@ __all__ = [
     "Complaint",
     "Credits",
     "Destination",
+    "Image",
     "Job",
     "JobOptions",
     "JobStatus",

@@ -20,6 +20,7 @@ from omerta._connection import (
     left_out,
     provider_names,
 )
+from omerta._image import Image, image
 from omerta._job import Job, JobOptions, submission
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool
@@ -157,6 +158,15 @@ class Node:
     def images(self) -> list[str]:
         """Return the names of the stored images."""
         return [each["name"] for each in ask(self._socket, "images")["images"]]
+
+    def image(self, name: str) -> Image:
+        """Say what an image contains. A container image, such as "python:3-slim", is pulled unless it is stored."""
+        stored = {each["name"]: each for each in ask(self._socket, "images")["images"]}
+        return image(stored.get(name) or ask(self._socket, "pull_image", name=name))
+
+    def remove_image(self, name: str) -> None:
+        """Delete an image. Running VMs go on, but a job that uses it can start no further one."""
+        ask(self._socket, "remove_image", name=name)
 
     def rentals(self) -> list[Rental]:
         """Return the node's rentals, including those that ended in the last day."""

@@ -14,6 +14,7 @@ from typing import IO, Self, cast
 
 from omerta import _options
 from omerta._connection import Connection, Json, OmertaError, ask, left_out, log
+from omerta._image import Image, image
 from omerta._streams import Output, pieces
 
 _INPUT_MIB_MAX = 4
@@ -221,6 +222,10 @@ class VM:
         self._ask("download", path=remote, local=str(path), bytes_max=_options.whole("mib_max", mib_max) << 20)
         if not path.exists():
             raise OmertaError(f"the node has a private {path.parent}; use a folder that both programs see")
+
+    def save(self, name: str, *, note: str = "") -> Image:
+        """Save its files, except /scratch, as an image at this node. `rent` and `submit` take the name as `image`."""
+        return image(self._ask("save_image", name=name, note=note))
 
     def forward(self, port: int, local_port: int = 0) -> int:
         """Forward a port of 127.0.0.1, by default a free one, to the VM. Return the local port."""

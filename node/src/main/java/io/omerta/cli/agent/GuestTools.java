@@ -1,14 +1,14 @@
 package io.omerta.cli.agent;
 
-import io.omerta.node.rent.shell.Streams;
-import io.omerta.node.api.TaskPlan;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
+import io.omerta.node.rent.shell.Streams;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class GuestTools {
                         "Reports on a background call. For a command it returns the next piece of each stream, and the exit status once it has ended. For other calls it returns their result.",
                         true,
                         withOffsets(handle())
-.optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
+                                .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
                         (arguments, say) -> telling(say).output(arguments)),
                 new AgentTool(
                         "machine_kill",
@@ -78,7 +78,8 @@ final class GuestTools {
                         true,
                         file().optionalNumber("offset", 0, OFFSET_MAX, "First byte (default: 0).")
                                 .optionalNumber(
-                                        LENGTH, 4,
+                                        LENGTH,
+                                        4,
                                         MachineWork.FILE_BYTES_MAX,
                                         "Most bytes to read (default: what fits 10,000 tokens).")
                                 .optionalFlag(
@@ -160,17 +161,14 @@ final class GuestTools {
 
     private String run(ToolArguments arguments) throws IOException, InterruptedException {
         String id = running(arguments);
-        String line = GuestCommand.within(arguments.text("cwd"), TaskPlan.variables(arguments.texts("env")), arguments.text("command"));
+        String line = GuestCommand.within(
+                arguments.text("cwd"), TaskPlan.variables(arguments.texts("env")), arguments.text("command"));
         if (!arguments.flag(BackgroundCalls.ARGUMENT)) {
-            return withNotice(
-                    id,
-                    work.run(id, line, arguments.text("input"), arguments.number("seconds", 600)));
+            return withNotice(id, work.run(id, line, arguments.text("input"), arguments.number("seconds", 600)));
         }
         String name = GuestCommand.newName();
         new GuestCommand(machines, id, name)
-                .start(line,
-                        arguments.text("input").getBytes(StandardCharsets.UTF_8),
-                        arguments.number("seconds", 0));
+                .start(line, arguments.text("input").getBytes(StandardCharsets.UTF_8), arguments.number("seconds", 0));
         return BackgroundCalls.started(id + "-" + name);
     }
 
@@ -201,7 +199,11 @@ final class GuestTools {
             return background.await(arguments.text("handle"), seconds);
         }
         Streams streams = command(handle)
-                .output(arguments.number("offset", 0), arguments.number("error_offset", 0), AnswerSize.PIECE_BYTES, seconds);
+                .output(
+                        arguments.number("offset", 0),
+                        arguments.number("error_offset", 0),
+                        AnswerSize.PIECE_BYTES,
+                        seconds);
         return withNotice(handle.group(1), MachineWork.streams(streams.state(), streams));
     }
 

@@ -1,16 +1,16 @@
 package io.omerta.cli.agent;
 
-import java.io.IOException;
-import io.omerta.node.rent.api.JobOutput;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.rent.api.JobOutput;
+import io.omerta.node.rent.shell.Streams;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
-import io.omerta.node.rent.shell.Streams;
 import java.util.concurrent.TimeUnit;
-import io.omerta.node.api.JobRequests;
 import java.util.function.IntFunction;
 
 /** Shows an agent what the tasks of its jobs have written. */
@@ -39,13 +39,15 @@ final class JobOutputTools {
                         job().optionalNumber("from", 0, Integer.MAX_VALUE, "First task (default: 0).")
                                 .optionalNumber("bytes", 0, 2_000, "Of each stream (default: 200).")
                                 .optionalFlag("failed_only", "Leave out the tasks that succeeded."),
-                        (arguments, say) -> table(mine(arguments), arguments, AnswerSize.PIECE_TOKENS).toString()),
+                        (arguments, say) -> table(mine(arguments), arguments, AnswerSize.PIECE_TOKENS)
+                                .toString()),
                 new AgentTool(
                         "swarm_logs",
                         "The next piece of what a running or ended task has written.",
                         true,
                         GuestTools.withOffsets(job().number("task", 0, Integer.MAX_VALUE, "Its number."))
-                                .optionalNumber("attempt", 0, Integer.MAX_VALUE, "From the last answer; a new one starts at 0.")
+                                .optionalNumber(
+                                        "attempt", 0, Integer.MAX_VALUE, "From the last answer; a new one starts at 0.")
                                 .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for output (default: 0)."),
                         (arguments, say) -> log(arguments)));
     }
@@ -68,7 +70,8 @@ final class JobOutputTools {
 
     private String mine(ToolArguments arguments) throws Exception {
         String job = arguments.text("job");
-        JsonNode jobs = JSON.readTree(status.action().run(new ToolArguments(Map.of()), line -> {})).path("jobs");
+        JsonNode jobs = JSON.readTree(status.action().run(new ToolArguments(Map.of()), line -> {}))
+                .path("jobs");
         if (jobs.valueStream().noneMatch(each -> each.asText().equals(job))) {
             throw new ToolException("you have no job \"" + job + "\"; swarm_status without a job lists yours");
         }
@@ -84,14 +87,20 @@ final class JobOutputTools {
                         (int) arguments.number("bytes", JobRequests.JobTable.BYTES_USUAL),
                         arguments.flag("failed_only")));
         JsonNode rows = whole.path("rows");
-        rows.forEach(row -> ((ObjectNode) row).removeIf(cell -> cell.isContainerNode() ? cell.isEmpty() : cell.asText().isEmpty()));
+        rows.forEach(row -> ((ObjectNode) row)
+                .removeIf(cell ->
+                        cell.isContainerNode() ? cell.isEmpty() : cell.asText().isEmpty()));
         IntFunction<ObjectNode> first = count -> {
             ObjectNode table = JSON.createObjectNode();
             rows.valueStream().limit(count).forEach(table.putArray("rows")::add);
             JsonNode next = count < rows.size() ? rows.path(count).path("task") : whole.path("next");
             return next.isMissingNode() ? table : table.put("more", "call swarm_results with from " + next);
         };
-        return first.apply(Math.max(1, AnswerSize.most(rows.size(), count -> AnswerSize.tokens(first.apply(count).toString()) <= tokensMax)));
+        return first.apply(Math.max(
+                1,
+                AnswerSize.most(
+                        rows.size(),
+                        count -> AnswerSize.tokens(first.apply(count).toString()) <= tokensMax)));
     }
 
     private String log(ToolArguments arguments) throws Exception {

@@ -1,22 +1,22 @@
 package io.omerta.cli.agent;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.stream.Collectors;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.shell.GuestCommand;
 import java.io.IOException;
 import java.util.Iterator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.RentException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.node.TextNode;
 
 /** Cuts answers to {@link AnswerSize#TOKENS_MAX}, and keeps what it leaves out for {@code answer_read}. JSON stays JSON. */
 final class LongAnswers {
@@ -70,8 +70,7 @@ final class LongAnswers {
         }
         JsonNode whole = parsed(answer);
         String name = GuestCommand.newName().substring(0, 8);
-        int characters = AnswerSize.most(
-                AnswerSize.PIECE_BYTES, limit -> fits(new Cut(name, limit).text(whole)));
+        int characters = AnswerSize.most(AnswerSize.PIECE_BYTES, limit -> fits(new Cut(name, limit).text(whole)));
         Cut cut = new Cut(name, characters);
         String text = cut.text(whole);
         if (!fits(text)) { // an object with very many fields
@@ -135,7 +134,10 @@ final class LongAnswers {
                 length += item.toString().length();
                 first.add(item);
             }
-            String rest = list.valueStream().skip(first.size()).map(JsonNode::toString).collect(Collectors.joining("\n"));
+            String rest = list.valueStream()
+                    .skip(first.size())
+                    .map(JsonNode::toString)
+                    .collect(Collectors.joining("\n"));
             return rest.isEmpty() ? first : first.add(note(list.size() - first.size() + " entries", rest, 0));
         }
 
@@ -166,10 +168,12 @@ final class LongAnswers {
             throw new ToolException("this server keeps no answer \"" + id + "\"; repeat the call that gave it");
         }
         if (offset > text.length()) {
-            throw new ToolException("offset " + offset + " is past the end; the text has " + text.length() + " characters");
+            throw new ToolException(
+                    "offset " + offset + " is past the end; the text has " + text.length() + " characters");
         }
         int length = AnswerSize.mostFor(
-                Math.min(AnswerSize.PIECE_BYTES, text.length() - offset), each -> text.substring(offset, offset + each));
+                Math.min(AnswerSize.PIECE_BYTES, text.length() - offset),
+                each -> text.substring(offset, offset + each));
         int end = boundary(text, offset + length);
         return text.substring(offset, end)
                 + (end == text.length() ? "" : "\n... (go on with offset " + end + " of " + text.length() + ")");

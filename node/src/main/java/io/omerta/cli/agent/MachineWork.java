@@ -1,12 +1,12 @@
 package io.omerta.cli.agent;
 
-import io.omerta.node.rent.shell.Streams;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import io.omerta.node.rent.shell.OutputEnds;
+import io.omerta.node.rent.shell.Streams;
 import io.omerta.node.rent.shell.Uninterrupted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +15,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.function.IntFunction;
 
 /** What an agent does on a machine: commands and files. */
@@ -54,7 +53,8 @@ final class MachineWork {
             ObjectNode answer = state.deepCopy();
             addStream(answer, "", streams.out().first(length), streams.isRunning());
             addStream(answer, "error_", streams.err().first(length), streams.isRunning());
-            if (streams.out().first(length).hasMore() || streams.err().first(length).hasMore()) {
+            if (streams.out().first(length).hasMore()
+                    || streams.err().first(length).hasMore()) {
                 answer.put("more", "call again with next_offset and next_error_offset");
             }
             return answer.toPrettyString();
@@ -78,8 +78,10 @@ final class MachineWork {
                     + piece.totalBytes() + " bytes");
         }
         // Files in /sys state more than they have.
-        IntFunction<String> withLength = each ->
-                answer(piece.first(each), offset, piece.content().remaining() >= each && piece.first(each).hasMore());
+        IntFunction<String> withLength = each -> answer(
+                piece.first(each),
+                offset,
+                piece.content().remaining() >= each && piece.first(each).hasMore());
         return withLength.apply(length == 0 ? AnswerSize.mostFor(asked, withLength) : length);
     }
 

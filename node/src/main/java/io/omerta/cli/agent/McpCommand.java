@@ -148,7 +148,8 @@ public final class McpCommand implements Callable<Integer> {
                 WarmProgram worker = new WarmProgram(confinement)) {
             MachineTools rentals = new MachineTools(
                     machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
-            List<AgentTool> tools = new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out));
+            List<AgentTool> tools =
+                    new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out));
             Stream.of(
                             new ScenarioTools(new ChildProgram(confinement), out).tools(),
                             new ChallengeTools(worker, out).tools())
@@ -157,7 +158,11 @@ public final class McpCommand implements Callable<Integer> {
                     .map(tool -> programs ? tool : tool.asContained())
                     .forEach(tools::add);
             AgentServer server = new AgentServer(
-                    BuildInfo.ofProcess().version(), INSTRUCTIONS, new LongAnswers().around(tools), System.in, terminal.out().stream());
+                    BuildInfo.ofProcess().version(),
+                    INSTRUCTIONS,
+                    new LongAnswers().around(tools),
+                    System.in,
+                    terminal.out().stream());
             EndHook end = EndHook.add(() -> {
                 server.end();
                 rentals.end();

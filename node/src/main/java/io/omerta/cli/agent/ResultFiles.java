@@ -47,7 +47,8 @@ record ResultFiles(Path results) {
             }
             byte[] part = in.readNBytes(AnswerSize.PIECE_BYTES + 1);
             int fitting = AnswerSize.mostFor(
-                    Math.min(part.length, AnswerSize.PIECE_BYTES), each -> new String(part, 0, each, StandardCharsets.UTF_8));
+                    Math.min(part.length, AnswerSize.PIECE_BYTES),
+                    each -> new String(part, 0, each, StandardCharsets.UTF_8));
             if (fitting == part.length) {
                 return new String(part, StandardCharsets.UTF_8);
             }

@@ -1,15 +1,15 @@
 package io.omerta.cli.agent;
 
-import java.io.IOException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.regex.Pattern;
 import io.omerta.node.rent.RentException;
-import java.util.Set;
 import io.omerta.node.rent.VmLostException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** The node's advice names the options and commands of the command line. This puts a model's arguments and tools in their place. */
 final class ToolAdvice {
@@ -52,7 +52,8 @@ final class ToolAdvice {
             ",? (or )?(leave it out with|use|queue for one with) --(exclude|wait)\\b| \\(in a program: \\w+\\)|cd .* && (?=omerta swarm retry)|omit --arch or "
                     + "|; [^;]*omerta swarm end --forget ID\"");
 
-    private static final Pattern COMMAND = Pattern.compile("\"?omerta (" + String.join("|", TOOLS.keySet()) + ")( [0-9a-f]+\\b)?\"?");
+    private static final Pattern COMMAND =
+            Pattern.compile("\"?omerta (" + String.join("|", TOOLS.keySet()) + ")( [0-9a-f]+\\b)?\"?");
     private static final Pattern HOURS = Pattern.compile("--time ([0-9]{1,4})h");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w/-])--([a-z]+(?:-[a-z]+)*)");
     private static final JsonMapper JSON = new JsonMapper();
@@ -95,9 +96,13 @@ final class ToolAdvice {
 
     private static JsonNode reworded(JsonNode value, boolean isAdvice) {
         if (value instanceof ObjectNode object) {
-            object.properties().forEach(field -> field.setValue(reworded(field.getValue(), FIELDS.contains(field.getKey()))));
+            object.properties()
+                    .forEach(field -> field.setValue(reworded(field.getValue(), FIELDS.contains(field.getKey()))));
         } else if (value.isArray()) {
-            return JSON.createArrayNode().addAll(value.valueStream().map(item -> reworded(item, isAdvice)).toList());
+            return JSON.createArrayNode()
+                    .addAll(value.valueStream()
+                            .map(item -> reworded(item, isAdvice))
+                            .toList());
         }
         return isAdvice && value.isTextual() ? JSON.getNodeFactory().textNode(reworded(value.asText())) : value;
     }

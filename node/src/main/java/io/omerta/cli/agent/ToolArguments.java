@@ -1,7 +1,7 @@
 package io.omerta.cli.agent;
 
-import java.math.BigDecimal;
 import io.omerta.sim.agents.llm.Json;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 

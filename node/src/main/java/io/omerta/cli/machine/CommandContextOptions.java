@@ -1,12 +1,13 @@
 package io.omerta.cli.machine;
 
-import java.util.ArrayList;
+import io.omerta.node.api.TaskPlan;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
-import io.omerta.node.rent.RentException;
-import io.omerta.node.api.TaskPlan;
+
 /** Where a command runs on a VM, and with which variables. */
 final class CommandContextOptions {
     @Option(names = "--cwd", paramLabel = "DIR", description = "The command's working directory on the VM.")

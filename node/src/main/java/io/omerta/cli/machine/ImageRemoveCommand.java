@@ -5,6 +5,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.container.LayerCache;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.SavedImages;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ final class ImageRemoveCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         ImageStore store = MachineImageCommand.store(spec, node);
         try (LayerCache layers = new LayerCache(store.layers(), terminal.err()::println)) {
-            Set<String> stored = store.names();
+            SavedImages saved = new SavedImages(store);
+            Set<String> stored = saved.allNames();
             for (String name : names) {
                 if (!stored.contains(name)) {
                     throw new InvalidInputException("there is no image \"" + name + "\", so nothing was removed; "
@@ -52,7 +54,7 @@ final class ImageRemoveCommand implements Callable<Integer> {
                 }
             }
             for (String name : new TreeSet<>(names)) {
-                long freed = store.remove(name) + layers.assignTo(name);
+                long freed = saved.remove(name, layers);
                 terminal.out().println("removed " + name + ", which frees " + (freed >> 20) + " MiB");
             }
         }

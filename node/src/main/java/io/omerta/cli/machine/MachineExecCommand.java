@@ -1,17 +1,17 @@
 package io.omerta.cli.machine;
 
-import io.omerta.cli.terminal.CliExit;
-import java.util.Map;
-import picocli.CommandLine.Option;
-import io.omerta.node.api.VmRequests;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 

@@ -9,11 +9,16 @@ import io.omerta.node.api.VmRequests;
 import io.omerta.node.container.ContainerArchive;
 import io.omerta.node.container.ContainerImage;
 import io.omerta.node.container.ContainerStart;
+import io.omerta.node.container.ImageReference;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageContents;
+import io.omerta.node.machine.ImagePull;
+import io.omerta.node.machine.ImageQuota;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
+import io.omerta.node.machine.SavedImages;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.socket.DeskClient;
@@ -25,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -81,14 +87,18 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         terminal.out()
                 .println(name + ": " + ((image.bytes() + (1 << 19)) >> 20) + " MiB, "
                         + image.architecture().word());
-        image.parts().forEach(part -> terminal.out()
-                .println("  " + part.hash().toHex() + "  " + part.role().name().toLowerCase(Locale.ROOT)));
+        image.parts()
+                .forEach(part -> terminal.out()
+                        .println("  " + part.hash().toHex() + "  "
+                                + part.role().name().toLowerCase(Locale.ROOT)));
     }
 
     @Override
     public Integer call() throws IOException {
         ImageStore store = store(spec, node);
-        Set<String> names = store.names();
+        SavedImages saved = new SavedImages(store);
+        ImageContents contents = new ImageContents(store);
+        Set<String> names = saved.allNames();
         if (names.isEmpty()) {
             terminal.out()
                     .println(
@@ -97,12 +107,28 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         for (String name : names) {
             try {
                 store.find(name).ifPresent(image -> describe(terminal, name, image));
+                Optional<SavedImages.Saved> changed = saved.find(name);
+                if (changed.isPresent()) {
+                    terminal.out()
+                            .println((changed.get().usesSmall() ? name + ": " : "  with ")
+                                    + Math.ceilDiv(Files.size(saved.changes(name)), 1 << 20) + " MiB of files saved on "
+                                    + changed.get().base()
+                                    + (changed.get().note().isEmpty()
+                                            ? ""
+                                            : ": "
+                                                    + DeskClient.printable(
+                                                            changed.get().note())));
+                }
+                store.find(name)
+                        .filter(image -> image.part(Image.Role.ROOT).isPresent())
+                        .ifPresent(image -> terminal.out().println("  " + contents.of(image)));
                 String source = store.start(name).source();
                 if (!source.isEmpty()) {
                     terminal.out().println("  pulled from " + source);
                 }
                 if (store.isCached(name)) {
-                    terminal.out().println("  providers may keep it");
+                    terminal.out()
+                            .println(changed.isPresent() ? "  providers may keep its base" : "  providers may keep it");
                 }
             } catch (IOException damaged) {
                 terminal.err().println(String.valueOf(damaged.getMessage()));
@@ -162,6 +188,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                         ? SmallImage.makePinned(store, guest, mirror, terminal.err()::println)
                         : SmallImage.make(store, guest, terminal.err()::println);
                 store.name(name, image);
+                new SavedImages(store).forget(name);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
             } catch (IOException e) {
@@ -239,7 +266,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
 
         @Override
         public Integer call() throws IOException {
-            String name = ContainerImages.isReference(reference) ? reference : reference + ":latest";
+            String name = ImageReference.isMeant(reference) ? reference : reference + ":latest";
             describe(
                     terminal,
                     name,
@@ -345,7 +372,8 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             try (ContainerArchive archive = new ContainerArchive(saved)) {
                 ContainerImage image = archive.image(architecture(store));
                 start = image.start("");
-                return ContainerImages.rootDisk(store, image, !ignoreConfig, terminal.err()::println);
+                return new ImagePull(ImageQuota.none(store), !ignoreConfig, isCached, false, terminal.err()::println)
+                        .rootDisk(image);
             } catch (IOException e) {
                 throw new IOException(saved + ": " + DeskClient.printable(FileTrouble.reason(e)), e);
             }
@@ -408,6 +436,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 ImageStore.requireName(name);
                 Image image = new Image(parts(store), architecture(store));
                 store.name(name, image, start, isCached);
+                new SavedImages(store).forget(name);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
             } catch (IOException e) {

@@ -1,14 +1,15 @@
 package io.omerta.cli.machine;
 
-import java.util.concurrent.Callable;
-import io.omerta.cli.terminal.CliExit;
-import picocli.CommandLine.Command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
+import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.VmRequests;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
 /** Kills a background command. */
 @Command(
         name = "kill",

@@ -1,16 +1,17 @@
 package io.omerta.cli.machine;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.cli.options.MachineDeskOptions;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.api.VmRequests;
+
 /** Prints the output of a background command. */
 @Command(
         name = "output",
@@ -51,7 +52,8 @@ final class MachineOutputCommand implements Callable<Integer> {
             terminal.out().stream().write(piece.path("out").binaryValue());
             terminal.err().stream().write(piece.path("err").binaryValue());
         } while (!terminal.out().stream().checkError()
-                && (piece.path("more").asBoolean() || (follows && piece.path("running").asBoolean())));
+                && (piece.path("more").asBoolean()
+                        || (follows && piece.path("running").asBoolean())));
         if (piece.path("running").asBoolean()) {
             terminal.err().println("it still runs; -f follows it");
         }

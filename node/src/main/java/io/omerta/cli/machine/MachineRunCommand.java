@@ -64,7 +64,9 @@ final class MachineRunCommand implements Callable<Integer> {
         String image = request.image();
         String line = ContainerImages.start(desk.folder(), image)
                 .line(command.isEmpty() ? null : RemoteCommand.line(spec, command), entrypoint)
-                .map(context::around).orElseThrow(() -> new InvalidInputException("COMMAND is missing, and no Entrypoint or Cmd of an image \""
+                .map(context::around)
+                .orElseThrow(
+                        () -> new InvalidInputException("COMMAND is missing, and no Entrypoint or Cmd of an image \""
                                 + image + "\" applies; give one, as in \"omerta machine run -- uname -a\""));
         return desk.borrow(request, terminal.err()::println, rented -> runOn(rented, line));
     }

@@ -1,16 +1,16 @@
 package io.omerta.cli.swarm;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.node.api.JobRequests;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.omerta.cli.terminal.TextTable;
-import io.omerta.cli.options.MachineDeskOptions;
-import io.omerta.cli.terminal.Terminal;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,7 +66,8 @@ final class SwarmResultsCommand implements Callable<Integer> {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("task", "argument", "status", "output", "error"));
         for (int from = 0; from >= 0; ) {
-            JsonNode table = desk.ask(new JobRequests.JobTable(id, from, JobRequests.JobTable.ROWS_MAX, CELL_BYTES, false));
+            JsonNode table =
+                    desk.ask(new JobRequests.JobTable(id, from, JobRequests.JobTable.ROWS_MAX, CELL_BYTES, false));
             table.path("rows")
                     .forEach(row -> rows.add(List.of(
                             row.path("task").asText(),

@@ -186,7 +186,9 @@ class AgentMachinesTest {
         JsonNode piece;
         do {
             piece = call(
-                    "machine_read_file", Map.of("machine", id, "path", "/tmp/numbers", "offset", read.length()), line -> {});
+                    "machine_read_file",
+                    Map.of("machine", id, "path", "/tmp/numbers", "offset", read.length()),
+                    line -> {});
             assertTrue(AnswerSize.tokens(piece.toPrettyString()) <= AnswerSize.TOKENS_MAX);
             read.append(piece.path("text").asText());
         } while (piece.has("next_offset"));

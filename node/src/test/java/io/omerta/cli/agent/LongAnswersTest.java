@@ -1,18 +1,20 @@
 package io.omerta.cli.agent;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+
 class LongAnswersTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern NOTE = Pattern.compile("answer_read with id (\\S+) and offset ([0-9]+)");
@@ -58,15 +60,18 @@ class LongAnswersTest {
 
         String output = cut.path("output").asText();
         assertEquals(3, cut.path("exit_code").asInt());
-        assertTrue(cut.path("cut").asBoolean() && cut.path("error_output").asText().endsWith("\n200000\nwhy"));
+        assertTrue(
+                cut.path("cut").asBoolean() && cut.path("error_output").asText().endsWith("\n200000\nwhy"));
         assertEquals(whole, output.substring(0, output.indexOf("\n[")) + rest(output));
     }
 
     @Test
     void aListKeepsItsFirstEntries() throws Exception {
-        List<Map<String, Integer>> offers = IntStream.range(0, 5_000).mapToObj(each -> Map.of("rank", each)).toList();
+        List<Map<String, Integer>> offers =
+                IntStream.range(0, 5_000).mapToObj(each -> Map.of("rank", each)).toList();
 
-        JsonNode shown = JSON.readTree(fitting(answers.fit(JSON.writeValueAsString(Map.of("offers", offers))))).path("offers");
+        JsonNode shown = JSON.readTree(fitting(answers.fit(JSON.writeValueAsString(Map.of("offers", offers)))))
+                .path("offers");
 
         List<String> others = rest(shown.get(shown.size() - 1).asText()).lines().toList();
         assertEquals("{\"rank\":" + (shown.size() - 1) + "}", others.getFirst());
@@ -87,12 +92,14 @@ class LongAnswersTest {
     void anObjectOfManyFieldsAndALongErrorFitToo() throws Exception {
         fitting(answers.fit(JSON.writeValueAsString(
                 IntStream.range(0, 9_000).boxed().collect(Collectors.toMap(each -> "k" + each, each -> each)))));
-        List<AgentTool> tools = answers.around(List.of(new AgentTool("t", "", true, new ToolInput(), (arguments, say) -> {
-            throw new ToolException(numbers(50_000));
-        })));
+        List<AgentTool> tools =
+                answers.around(List.of(new AgentTool("t", "", true, new ToolInput(), (arguments, say) -> {
+                    throw new ToolException(numbers(50_000));
+                })));
 
         String error = assertThrows(
-                        ToolException.class, () -> Tools.action(tools, "t").run(new ToolArguments(Map.of()), line -> {}))
+                        ToolException.class,
+                        () -> Tools.action(tools, "t").run(new ToolArguments(Map.of()), line -> {}))
                 .getMessage();
 
         assertTrue(rest(fitting(error)).endsWith("\n50000\n"));
@@ -103,6 +110,8 @@ class LongAnswersTest {
         String first = answers.fit("X".repeat(9 << 20));
         String unused = answers.fit("Y".repeat(9 << 20));
 
-        assertTrue(assertThrows(ToolException.class, () -> rest(first)).getMessage().endsWith("repeat the call that gave it"));
+        assertTrue(assertThrows(ToolException.class, () -> rest(first))
+                .getMessage()
+                .endsWith("repeat the call that gave it"));
     }
 }

@@ -97,7 +97,7 @@ class McpCommandTest {
     @Test
     void everyToolSaysWhatItDoesAndTakes() {
         List<Tool> tools = client.listTools().tools();
-        assertEquals(31, tools.size());
+        assertEquals(33, tools.size());
         for (Tool tool : tools) {
             assertTrue(tool.description().length() > 20, tool.name());
             assertEquals("object", tool.inputSchema().get("type"), tool.name());
@@ -223,8 +223,7 @@ class McpCommandTest {
     @Test
     void noLanguageModelIsAskedWithTheOwnersKeys() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String scenario =
-                    """
+            String scenario = """
                     schema_version: 1
                     network: {preset: omerta, nodes: 20}
                     duration: 1 min
@@ -235,8 +234,7 @@ class McpCommandTest {
                         - name: buyer
                           nodes: [node_0]
                           decides: {type: llm, model: any, goal: Buy., base_url: "http://127.0.0.1:%d", key_variable: PATH}
-                    """
-                            .formatted(server.getLocalPort());
+                    """.formatted(server.getLocalPort());
             assertRefused("asks no language model", call("scenario_run", Map.of("text", scenario, "minutes", 1)));
         }
     }
@@ -248,23 +246,19 @@ class McpCommandTest {
                 .start();
         Optional<ProcessHandle> run = Optional.empty();
         try (Writer asking = server.outputWriter(StandardCharsets.UTF_8)) {
-            asking.append(
-                            """
+            asking.append("""
                     {"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"protocolVersion": "2025-03-26"}}
                     {"jsonrpc": "2.0", "method": "notifications/initialized"}
                     {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "scenario_run", "arguments": {"text": %s}}}
-                    """
-                                    .formatted(new TextNode(SmallScenario.LONG.formatted("1 h"))))
+                    """.formatted(new TextNode(SmallScenario.LONG.formatted("1 h"))))
                     .flush();
             for (long until = System.nanoTime() + PATIENCE.toNanos(); run.isEmpty(); Thread.sleep(200)) {
                 assertTrue(server.isAlive() && System.nanoTime() - until < 0, "no run has begun");
                 run = server.children().findFirst();
             }
-            asking.append(
-                            """
+            asking.append("""
                     {"jsonrpc": "2.0", "id": 3, "method": "tools/call", "params": {"name": "scenario_explain"}}
-                    """)
-                    .flush();
+                    """).flush();
             Stream<String> answers = server.inputReader(StandardCharsets.UTF_8).lines();
             String next = assertTimeoutPreemptively(
                     PATIENCE, () -> answers.skip(1).findFirst().orElseThrow());

@@ -79,7 +79,8 @@ class ScenarioToolsTest {
 
     @Test
     void aLongSummaryKeepsItsVerdictAndItsFolder() throws Exception {
-        String told = new LongAnswers().fit(told("small: held\n" + "figure\n".repeat(10_000) + "report out/small\n", "", false));
+        String told = new LongAnswers()
+                .fit(told("small: held\n" + "figure\n".repeat(10_000) + "report out/small\n", "", false));
         assertTrue(told.startsWith("small: held\n") && told.endsWith("report out/small\n") && told.length() < 15_000);
     }
 }

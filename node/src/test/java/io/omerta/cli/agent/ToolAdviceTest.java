@@ -1,21 +1,20 @@
 package io.omerta.cli.agent;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.omerta.node.rent.RentException;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.rent.RentException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class ToolAdviceTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             its time ran out; raise --time | its time ran out; raise minutes
             to run the remaining tasks: omerta swarm retry 3f2a --sum CREDITS | to run the remaining tasks: swarm_retry for 3f2a sum CREDITS
             see "omerta machine offers", and allow the price with --price-max | see machine_offers, and allow the price with price_max
@@ -38,7 +37,8 @@ class ToolAdviceTest {
     @Test
     void errorsAndEventsAreRewordedAndOutputIsNot() throws Exception {
         JsonNode answer = new JsonMapper()
-                .readTree(call((arguments, say) -> "{\"output\": \"ls --time\", \"result\": {\"last_events\": [\"raise --memory\"]}}"));
+                .readTree(call((arguments, say) ->
+                        "{\"output\": \"ls --time\", \"result\": {\"last_events\": [\"raise --memory\"]}}"));
 
         assertEquals("ls --time", answer.path("output").asText());
         assertEquals("raise memory_mib", answer.at("/result/last_events/0").asText());

@@ -2,6 +2,7 @@ package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.cli.machine.MachineCommand;
 import io.omerta.cli.swarm.SwarmCommand;
 import io.omerta.node.machine.Guests;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import java.io.BufferedReader;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -115,11 +118,30 @@ class InterfacesOnV3IT {
         assertTrue(process("", "machine", "connect", vm, "22").contains("SSH-2.0"));
         assertTrue(command("machine", "ssh-config").contains(".omerta"));
         command("machine", "forward", vm, "0:22");
+        String background = command(
+                        "machine", "exec", "--background", "--cwd", "/tmp", "--env", "A=b", vm, "--", "echo $PWD $A")
+                .strip();
+        assertEquals("/tmp b\n", command("machine", "output", "-f", vm, background));
+        assertTrue(command("machine", "kill", vm, background).contains("status 0"));
+        command("machine", "save", vm, "with-input");
+        assertTrue(command("machine", "image", "list").contains("with-input: 1 MiB of files saved on small"));
         command("machine", "console", vm);
         command("machine", "extend", vm, "--time", "2h");
         command("machine", "release", vm);
-        assertTrue(process("", "machine", "run", "--memory", "192MiB", "--", "uname")
-                .contains("Linux"));
+        assertTrue(process(
+                        "",
+                        "machine",
+                        "run",
+                        "--image",
+                        "with-input",
+                        "--cwd",
+                        "/tmp",
+                        "--memory",
+                        "192MiB",
+                        "--",
+                        "uname; cat input")
+                .contains("Linux\nsix times seven"));
+        command("machine", "image", "remove", "with-input");
 
         String out = folder.resolve("results").toString();
         List<String> earlier = jobIds();
@@ -135,6 +157,7 @@ class InterfacesOnV3IT {
         command("swarm", "retry", job, "--out", out, "--", "echo again");
         assertTrue(command("swarm", "logs", job, "0").contains("again"));
         command("swarm", "results", job, "--out", folder.resolve("copy").toString());
+        assertTrue(command("swarm", "results", job, "--table").matches("(?s)task .*\n +0 +0 +again\\s*"));
         command("swarm", "end", job);
 
         assertAllCalled(Stream.of(
@@ -206,6 +229,36 @@ class InterfacesOnV3IT {
                         "local",
                         folder.resolve("down").toString()));
         assertEquals(-1, Files.mismatch(file, folder.resolve("down")));
+        route("bob", "write_file", Map.of("id", vm, "path", "note", "content", "aGk="));
+        assertEquals(
+                "aGk=",
+                route("bob", "read_file", Map.of("id", vm, "path", "note"))
+                        .path("content")
+                        .asText());
+        Map<String, Object> process = Map.of(
+                "id",
+                vm,
+                "process",
+                route("bob", "exec", Map.of("id", vm, "line", "sleep 900", "background", true))
+                        .path("process")
+                        .asText());
+        assertTrue(route("bob", "process_output", process).path("running").asBoolean());
+        assertEquals(
+                137, route("bob", "process_kill", process).path("exit_code").asInt());
+        route("bob", "save_image", Map.of("id", vm, "name", "noted"));
+        assertTrue(route("bob", "remove_image", Map.of("name", "noted"))
+                        .path("freed_bytes")
+                        .asLong()
+                > 0);
+        assertTrue(assertThrows(
+                        RentException.class, () -> route("bob", "pull_image", Map.of("name", "127.0.0.1:9/app:1")))
+                .getMessage()
+                .contains("renting.registries"));
+        assertTrue(route("bob", "status", Map.of()).path("ready").asBoolean());
+        route("ann", "pay", Map.of("peer", network.key("bob"), "amount", "0.5", "id", "invoice 7"));
+        assertEquals(
+                route("ann", "wallet", Map.of()).at("/payments/0/credits"),
+                route("ann", "history", Map.of()).requiredAt("/payments/0/credits"));
         assertEquals(1, route("ann", "rented_out", Map.of()).path("machines").size());
         route("bob", "release", Map.of("id", vm));
         assertTrue(
@@ -231,6 +284,10 @@ class InterfacesOnV3IT {
                 Map.of("id", route("bob", "job_submit", order).path("id").asText());
         try (SocketChannel unused = open("job_hold", job)) {
             route("bob", "job", job);
+            assertEquals(0, route("bob", "job_table", job).required("rows").size());
+            assertTrue(route("bob", "job_log", Map.of("id", job.getOrDefault("id", ""), "task", 0))
+                    .path("running")
+                    .asBoolean());
             assertTrue(route("bob", "job_list", Map.of()).path("jobs").size() > 0);
             route("bob", "job_end", job);
         }
@@ -327,6 +384,14 @@ class InterfacesOnV3IT {
                 .asText();
         tool("machine_output", Map.of("handle", handle));
         tool("machine_kill", Map.of("handle", handle));
+        Matcher note = Pattern.compile("answer_read with id (\\S+) ")
+                .matcher(tool("machine_run", Map.of("machine", vm, "command", "seq 20000")));
+        assertTrue(note.find());
+        assertTrue(tool("answer_read", Map.of("id", note.group(1))).startsWith("1\n2\n"));
+        tool("machine_save", Map.of("machine", vm, "name", "of-agent"));
+        tool("machine_image_remove", Map.of("name", "of-agent"));
+        tool("node_status", Map.of());
+        tool("node_wallet", Map.of());
         tool("machine_release", Map.of("machine", vm));
 
         Map<String, Object> order =
@@ -337,6 +402,8 @@ class InterfacesOnV3IT {
         tool("swarm_retry", Map.of("job", job, "command", "true", "sum", "6"));
         String status = tool("swarm_status", Map.of("job", job, "wait_seconds", 600));
         assertEquals(1, JSON.readTree(status).path("succeeded").asInt(), status);
+        tool("swarm_results", Map.of("job", job));
+        tool("swarm_logs", Map.of("job", job, "task", 0));
         tool("swarm_end", Map.of("job", job));
     }
 

@@ -84,17 +84,21 @@ public final class JobRequests {
      * @param local the absolute path of the folder where the paths start
      * @param exclude null in a retry keeps the job's
      */
-    public record InputFiles(String local, List<String> paths, @Nullable List<String> exclude) {}
+    public record InputFiles(
+            String local, List<String> paths, @Nullable List<String> exclude) {}
 
     /** @param storedInputs whether the job's copies of inputs are used although the originals have changed */
     public record RetryJob(
             String id,
             @Default boolean storedInputs,
-            @Changes(SubmitJob.class) @JsonAnySetter @JsonAnyGetter Map<String, JsonNode> changes)
+
+            @Changes(SubmitJob.class) @JsonAnySetter @JsonAnyGetter
+            Map<String, JsonNode> changes)
             implements Request {}
 
     /** Asks for a job without its first so many {@code ends} and {@code lines}. */
-    public record ViewJob(String id, @Default int ends, @Default long lines) implements Request {}
+    public record ViewJob(
+            String id, @Default int ends, @Default long lines) implements Request {}
 
     /** Asks how many tasks have succeeded and failed. */
     public record JobOutcome(String id) implements Request {}
@@ -113,8 +117,12 @@ public final class JobRequests {
     }
 
     /** Asks for the logs of a task's latest attempt. The offsets count only if that is still {@code attempt}, or this is 0. */
-    public record JobLog(String id, int task, @Default int attempt, @Default long offset, @Default long errorOffset)
-            implements Request {}
+    public record JobLog(
+            String id,
+            int task,
+            @Default int attempt,
+            @Default long offset,
+            @Default long errorOffset) implements Request {}
 
     public record HoldJob(String id) implements Request {}
 
@@ -128,7 +136,11 @@ public final class JobRequests {
     public record ListJobEnds() implements Request {}
 
     /** @param microsMax 0 takes only free VMs */
-    public record StartPool(String line, long microsMax, Rent machine, @Default TaskPlan plan) implements Request {}
+    public record StartPool(
+            String line,
+            long microsMax,
+            Rent machine,
+            @Default TaskPlan plan) implements Request {}
 
     /** @param keep the VMs to release last */
     public record ScalePool(String id, int size, @Default List<String> keep) implements Request {}

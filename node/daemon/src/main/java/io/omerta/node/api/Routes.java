@@ -3,6 +3,7 @@ package io.omerta.node.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Who answers which requests. The message of whatever a handler throws is for whoever asked. */
@@ -61,6 +62,22 @@ public final class Routes {
 
     public Routes and(Routes others) {
         return and(others, () -> {});
+    }
+
+    /** Prepares a lasting request. */
+    @FunctionalInterface
+    public interface Step<R> {
+        void take(R request, Client client) throws Exception;
+    }
+
+    /** Puts a step in front of a route that is there. */
+    public <R extends Request> Routes before(Class<R> type, Step<? super R> step) {
+        Route route = Objects.requireNonNull(routes.get(type));
+        routes.put(type, new Route(route.kind(), (request, client) -> {
+            step.take(type.cast(request), client);
+            return route.handler().answer(request, client);
+        }));
+        return this;
     }
 
     private Routes add(Class<?> type, Route route) {

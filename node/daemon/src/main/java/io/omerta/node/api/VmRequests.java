@@ -1,7 +1,7 @@
 package io.omerta.node.api;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The requests about VMs, as docs/local-api.md describes them. An {@code id} is that of a VM, or its start. */
@@ -91,7 +91,8 @@ public final class VmRequests {
     public record Console(String id) implements Request {}
 
     /** @param microsPerHourMax 0 accepts no rise */
-    public record Extend(String id, @Default long seconds, @Default long microsPerHourMax) implements Request {}
+    public record Extend(
+            String id, @Default long seconds, @Default long microsPerHourMax) implements Request {}
 
     /** @param localPort 0 for any */
     public record Forward(String id, int machinePort, int localPort) implements Request {}
@@ -104,8 +105,11 @@ public final class VmRequests {
      * @param confirmed whether the answer waits until the VM has taken the connection, or says why it has not
      * @param watched whether the answer names the {@code connection}, for {@link EndInput} and {@link Ended}
      */
-    public record ConnectPort(String id, int machinePort, @Default boolean confirmed, @Default boolean watched)
-            implements Request {}
+    public record ConnectPort(
+            String id,
+            int machinePort,
+            @Default boolean confirmed,
+            @Default boolean watched) implements Request {}
 
     /** Nothing follows so many bytes for the VM, which may still answer. */
     public record EndInput(String connection, long bytes) implements Request {}
@@ -130,13 +134,19 @@ public final class VmRequests {
 
     /** @param waitSeconds for the end of the process */
     public record ProcessOutput(
-            String id, String process, @Default long offset, @Default long errorOffset, @Default long waitSeconds)
-            implements Request {}
+            String id,
+            String process,
+            @Default long offset,
+            @Default long errorOffset,
+            @Default long waitSeconds) implements Request {}
 
     public record KillProcess(String id, String process) implements Request {}
 
-    public record ReadFile(String id, String path, @Default long offset, @Default("" + ReadFile.LENGTH_MAX) int length)
-            implements Request {
+    public record ReadFile(
+            String id,
+            String path,
+            @Default long offset,
+            @Default("" + ReadFile.LENGTH_MAX) int length) implements Request {
         public static final int LENGTH_MAX = 4 << 20;
     }
 
@@ -146,8 +156,27 @@ public final class VmRequests {
     public record Upload(String id, String local, String path) implements Request {}
 
     public record Download(
-            String id, String path, String local, @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long bytesMax)
-            implements Request {}
+            String id,
+            String path,
+            String local,
+            @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long bytesMax) implements Request {}
+
+    /** Pulls a container image, unless it is stored. */
+    public record PullImage(String name, @Default String architecture) implements Request {}
+
+    /**
+     * Saves the files of a VM as a new image.
+     *
+     * @param note says what is in it
+     * @param by who saves it, for {@link Images}
+     */
+    public record SaveImage(
+            String id,
+            String name,
+            @Default String note,
+            @Default String by) implements Request {}
+
+    public record RemoveImage(String name) implements Request {}
 
     /** Fetches the small image. */
     public record FetchImage(String provider) implements Request {}
@@ -158,7 +187,10 @@ public final class VmRequests {
     public record RentedOut() implements Request {}
 
     /** @param seconds of notice; null for that of the configuration */
-    public record Reclaim(@Nullable String vm, @Nullable String consumer, @Nullable Long seconds) implements Request {
+    public record Reclaim(
+            @Nullable String vm,
+            @Nullable String consumer,
+            @Nullable Long seconds) implements Request {
         /** All VMs of other members. */
         public static final Reclaim ALL = new Reclaim(null, null, null);
     }

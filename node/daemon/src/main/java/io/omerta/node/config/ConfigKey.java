@@ -308,6 +308,22 @@ public record ConfigKey<T>(
             false,
             text -> Quantity.percent(text, LedgerSetup.FORGIVEN_PERCENT_MAX));
 
+    public static final ConfigKey<List<String>> REGISTRIES = new ConfigKey<>(
+            "renting.registries",
+            "open, none or a list of hosts",
+            "open",
+            "Registries from which programs and agents may pull images, without a login. \"open\" stands for Docker Hub and six like it, also in a list.",
+            true,
+            Offering::registries);
+
+    public static final ConfigKey<Long> IMAGE_QUOTA = new ConfigKey<>(
+            "renting.image_quota",
+            "none or a size",
+            "20 GiB",
+            "Size of all stored images, beyond which programs and agents pull none and no VM is saved.",
+            true,
+            Offering::quota);
+
     public static final ConfigKey<Optional<InetSocketAddress>> HTTP = new ConfigKey<>(
             "admin.http",
             "address:port or off",
@@ -427,6 +443,8 @@ public record ConfigKey<T>(
                 WHEN_OTHERS_CPU_BELOW,
                 WHEN_END_VMS,
                 FORGIVEN_PERCENT,
+                REGISTRIES,
+                IMAGE_QUOTA,
                 HTTP,
                 STATUS_PAGE,
                 MONEY_METRICS,

@@ -1,5 +1,6 @@
 package io.omerta.node.config;
 
+import io.omerta.node.container.ImageReference;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Values about machines, as people write them. Each method throws {@link IllegalArgumentException} with what is allowed. */
 final class Offering {
@@ -129,5 +131,26 @@ final class Offering {
             throw new IllegalArgumentException("it is any, or a list of texts with 64 hexadecimal digits each");
         }
         return keys;
+    }
+
+    /** Hosts as references have them. */
+    static List<String> registries(String text) {
+        return text.strip().equals("none")
+                ? List.of()
+                : text.lines()
+                        .map(String::strip)
+                        .flatMap(host -> host.equals("open")
+                                ? ImageReference.OPEN_REGISTRIES.stream()
+                                : Stream.of(registry(host)))
+                        .distinct()
+                        .toList();
+    }
+
+    private static String registry(String host) {
+        if (!host.matches("[^/]*[.:][^/]*|localhost") || !ImageReference.isValid(host + "/name")) {
+            throw new IllegalArgumentException(
+                    "it is open, none, or a list of hosts, such as [open, registry.example:5000]");
+        }
+        return ImageReference.parse(host + "/name").registry();
     }
 }

@@ -18,6 +18,7 @@ public final class ContainerImage {
 
     private final JsonNode config;
     private final List<Blob> layers;
+    private long heapBytes = Runtime.getRuntime().maxMemory();
 
     ContainerImage(JsonNode config, List<Blob> layers, Architecture architecture) throws IOException {
         if (!config.has("architecture")) {
@@ -100,6 +101,18 @@ public final class ContainerImage {
         return new ContainerStart(source, words(config.at("/config/Entrypoint")), words(config.at("/config/Cmd")));
     }
 
+    /** What its layers take to download; {@link Long#MAX_VALUE} if a layer does not state its size. */
+    public long downloadBytes() {
+        return layers.stream().anyMatch(layer -> layer.bytes() <= 0 || layer.bytes() > Spool.BYTES_MAX)
+                ? Long.MAX_VALUE
+                : layers.stream().mapToLong(Blob::bytes).sum();
+    }
+
+    /** Lets {@link #flatten} use only a part of the heap. */
+    public void limitHeap(long bytes) {
+        heapBytes = bytes;
+    }
+
     static List<String> words(JsonNode list) {
         return list.isTextual()
                 ? List.of(list.asText())
@@ -113,7 +126,7 @@ public final class ContainerImage {
      * @param progress gets a line per layer
      */
     public FlatImage flatten(boolean applyConfig, Consumer<String> progress) throws IOException {
-        FlatImage files = new FlatImage();
+        FlatImage files = new FlatImage(heapBytes);
         try {
             for (int i = 0; i < layers.size(); i++) {
                 Blob layer = layers.get(i);

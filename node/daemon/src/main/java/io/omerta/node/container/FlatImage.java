@@ -55,10 +55,6 @@ public final class FlatImage implements Closeable {
         }
     }
 
-    FlatImage() throws IOException {
-        this(Runtime.getRuntime().maxMemory());
-    }
-
     /** @param heapBytes of which the list of files may take two thirds */
     FlatImage(long heapBytes) throws IOException {
         this.heapBytes = heapBytes;

@@ -1,8 +1,8 @@
 package io.omerta.node.container;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,8 +14,10 @@ import java.util.regex.Pattern;
 public record ImageReference(String registry, String repository, String version) {
     static final String DOCKER_HUB = "docker.io";
 
-    private static final Set<String> OPEN_REGISTRIES = Set.of(
+    /** Everybody can pull from these. */
+    public static final List<String> OPEN_REGISTRIES = List.of(
             DOCKER_HUB, "ghcr.io", "quay.io", "gcr.io", "registry.k8s.io", "public.ecr.aws", "mcr.microsoft.com");
+
     private static final int LENGTH_MAX = 240;
     private static final String LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?";
     private static final String PORT = ":[0-9]{1,5}";
@@ -24,6 +26,11 @@ public record ImageReference(String registry, String repository, String version)
     private static final String COMPONENT = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
     private static final Pattern FORM = Pattern.compile("(?:(?<host>" + HOST + ")/)?(?<path>" + COMPONENT + "(?:/"
             + COMPONENT + ")*)(?::(?<tag>\\w[\\w.-]{0,127}))?(?:@(?<digest>" + DigestStream.DIGEST + "))?");
+
+    /** A plain word is a stored image's name, so a typing error never reaches a registry. */
+    public static boolean isMeant(String name) {
+        return name.matches(".*[:/@].*");
+    }
 
     public static boolean isValid(String text) {
         return text.length() <= LENGTH_MAX && FORM.matcher(text).matches();

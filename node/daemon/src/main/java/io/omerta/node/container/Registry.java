@@ -47,11 +47,11 @@ public final class Registry {
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final ImageReference reference;
-    private final RegistryLogin login;
     private final Http http;
     private final LayerCache cache;
     private final Consumer<String> say;
     private final Retries.Pause pause;
+    private RegistryLogin login;
     private URI repository;
     private String authorization = "";
     private volatile boolean hasUsedLogin;
@@ -84,6 +84,11 @@ public final class Registry {
         this.say = say;
         this.pause = pause;
         this.repository = reference.address();
+    }
+
+    /** Uses none of the user's logins from now on. */
+    public void forgetLogins() {
+        login = new RegistryLogin(Map.of());
     }
 
     /** Where Podman and Docker keep the CAs of a registry. */
@@ -206,8 +211,11 @@ public final class Registry {
                         .hiding(encoded(secret)))
                 : follow(request(next(repository, realm + (realm.contains("?") ? "&" : "?") + query), basic, 0)
                         .hiding(secret));
-        JsonNode json = new Blob("the token service's response", "", -1, () -> successful(response, "token service")
-                        .body())
+        JsonNode json = new Blob(
+                        "the token service's response",
+                        "",
+                        -1,
+                        () -> successful(response, "token service").body())
                 .read()
                 .json();
         String token = json.path("token").asText(json.path("access_token").asText());
@@ -249,13 +257,14 @@ public final class Registry {
         String logIn = "\"docker login " + reference.registry() + "\"";
         throw response.refusal(
                 switch (response.status()) {
-                    case UNAUTHORIZED, FORBIDDEN -> "access to " + reference.repository()
-                            + " is denied; check the name, or run " + logIn;
-                    case NOT_FOUND -> reference.repository() + " has no " + what.replaceFirst("s/", " ")
-                            + "; check the name and the tag";
+                    case UNAUTHORIZED, FORBIDDEN ->
+                        "access to " + reference.repository() + " is denied; check the name, or run " + logIn;
+                    case NOT_FOUND ->
+                        reference.repository() + " has no " + what.replaceFirst("s/", " ")
+                                + "; check the name and the tag";
                     case TOO_MANY_REQUESTS -> "its rate limit is reached; " + response.tryAgain() + ", or run " + logIn;
-                    default -> response.tryAgain() + ", and check that " + reference.registry()
-                            + " is a container registry";
+                    default ->
+                        response.tryAgain() + ", and check that " + reference.registry() + " is a container registry";
                 });
     }
 }

@@ -274,10 +274,11 @@ public final class ImageStore {
         }
         json.put("architecture", image.architecture().word()).put(CACHED, isCached);
         ArrayNode list = json.putArray("parts");
-        image.parts().forEach(part -> list.addObject()
-                .put("role", part.role().name().toLowerCase(Locale.ROOT))
-                .put("sha256", part.hash().toHex())
-                .put("bytes", part.bytes()));
+        image.parts()
+                .forEach(part -> list.addObject()
+                        .put("role", part.role().name().toLowerCase(Locale.ROOT))
+                        .put("sha256", part.hash().toHex())
+                        .put("bytes", part.bytes()));
         Path draft = Files.createTempFile(folder, "name", ".draft");
         try {
             JSON.writerWithDefaultPrettyPrinter().writeValue(draft.toFile(), json);
@@ -285,6 +286,10 @@ public final class ImageStore {
         } finally {
             Files.deleteIfExists(draft);
         }
+    }
+
+    static boolean isName(String name) {
+        return name.matches(NAME);
     }
 
     /** @throws IllegalArgumentException if no image can have this name */
@@ -306,6 +311,11 @@ public final class ImageStore {
     /** The folder for the downloaded layers of container images. */
     public Path layers() {
         return folder.resolve("layers");
+    }
+
+    /** The folder for the files of saved VMs. */
+    Path saved() {
+        return folder.resolve("saved");
     }
 
     /** The folder for the downloaded packages of the small image. */

@@ -34,12 +34,13 @@ public final class SmallImage {
     private static final String SFTP_PACKAGE = "openssh-sftp-server";
 
     /** The first files of the initramfs. */
-    private static final List<String> SCRIPTS = List.of("init", "bin/nohup", "bin/enter", "usr/bin/wget");
+    private static final List<String> SCRIPTS =
+            List.of("init", "bin/nohup", "bin/enter", "usr/bin/wget", "bin/inventory");
 
     /** Stands in the {@code init} of every version, which is the first file of its archive. */
     private static final String INIT_MARK = "# The first program of a small machine";
 
-    private static final int HEADER_BYTES_MAX = 1_024;
+    private static final int HEADER_BYTES_MAX = 2_048;
     private static final int APPLET_TABLE_BYTES_MAX = 4_096;
 
     private static final List<String> DRIVERS =
@@ -49,8 +50,7 @@ public final class SmallImage {
     private static final String WARM_START_DRIVER = "qemu_fw_cfg";
 
     /** With Dropbear's default window, an upload would advance by only 24 KiB a round trip. */
-    private static final String INITTAB =
-            """
+    private static final String INITTAB = """
             ::respawn:/usr/sbin/dropbear -F -R -s -K 300 -W 1048576 -p 22
             ::ctrlaltdel:/bin/poweroff -f
             """;
@@ -150,7 +150,7 @@ public final class SmallImage {
                 architecture);
     }
 
-    private static byte[] script(String path) throws IOException {
+    static byte[] script(String path) throws IOException {
         String name = path.substring(path.lastIndexOf('/') + 1);
         try (InputStream script = Objects.requireNonNull(SmallImage.class.getResourceAsStream(name))) {
             return script.readAllBytes();
@@ -227,7 +227,8 @@ public final class SmallImage {
             List<String> drivers = new ArrayList<>(DRIVERS);
             if (architecture == Architecture.AMD64) {
                 archive.file("bin/reseed", ReseedProgram.bytes(), true);
-                tree.find(name -> name.startsWith(WARM_START_DRIVER + ".ko")).ifPresent(module -> drivers.add(WARM_START_DRIVER));
+                tree.find(name -> name.startsWith(WARM_START_DRIVER + ".ko"))
+                        .ifPresent(module -> drivers.add(WARM_START_DRIVER));
             }
             Map<String, byte[]> modules = KernelModules.of(drivers, tree);
             for (Map.Entry<String, byte[]> module : modules.entrySet()) {

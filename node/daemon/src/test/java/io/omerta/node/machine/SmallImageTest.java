@@ -40,6 +40,7 @@ class SmallImageTest {
             archive.file("init", init.getBytes(StandardCharsets.UTF_8), true);
             archive.file("bin/nohup", nohup.getBytes(StandardCharsets.UTF_8), true);
             archive.file("bin/enter", script("enter").getBytes(StandardCharsets.UTF_8), true);
+            archive.file("bin/inventory", script("inventory").getBytes(StandardCharsets.UTF_8), true);
             archive.file("usr/bin/wget", script("wget").getBytes(StandardCharsets.UTF_8), true);
         }
         return file;

@@ -107,8 +107,10 @@ class MigrationIT {
         // Like a node of protocol v2, it names no base in its terms.
         net.folder("old").make(net.folder("ann").network(), null, List.of(), self -> TestNodes.TERMS);
         net.start("old");
-        net.await("Ann names it", () -> net.warnings("ann")
-                .contains(ShortPeerId.of(net.id("old")).hex() + " still runs protocol v2 or v1"));
+        net.await(
+                "Ann names it",
+                () -> net.warnings("ann")
+                        .contains(ShortPeerId.of(net.id("old")).hex() + " still runs protocol v2 or v1"));
         assertTrue(net.ask("ann", "peers").findValuesAsText("terms").contains("must upgrade"));
         net.stop("old");
 
@@ -229,8 +231,10 @@ class MigrationIT {
         net.awaitSwitch("bob");
         net.start("cat");
 
-        net.await("both are told", () -> Stream.of("bob", "cat")
-                .allMatch(name -> net.warnings(name).contains("moved to protocol v3 twice")));
+        net.await(
+                "both are told",
+                () -> Stream.of("bob", "cat")
+                        .allMatch(name -> net.warnings(name).contains("moved to protocol v3 twice")));
         assertRefused("twice", () -> net.ask("bob", "pay", "peer", "cat", "amount", "1"));
 
         Invite chosen = InviteLink.parse(net.invite("bob"), Instant.now());
@@ -251,11 +255,16 @@ class MigrationIT {
      * @return all money that was ever created
      */
     private long assertTradeGoesOn(Map<String, Long> before) throws Exception {
-        net.await("all have " + before, () -> ALL.stream().allMatch(at -> before.keySet().stream()
-                .allMatch(name -> net.balanceMicros(at, name) == before.get(name))));
-        net.await("all can trade", () -> ALL.stream()
-                .allMatch(name -> net.node(name).connected().size() == 2
-                        && net.node(name).neighbourTerms().differences().isEmpty()));
+        net.await(
+                "all have " + before,
+                () -> ALL.stream()
+                        .allMatch(at -> before.keySet().stream()
+                                .allMatch(name -> net.balanceMicros(at, name) == before.get(name))));
+        net.await(
+                "all can trade",
+                () -> ALL.stream()
+                        .allMatch(name -> net.node(name).connected().size() == 2
+                                && net.node(name).neighbourTerms().differences().isEmpty()));
         for (int i = 0; i < ALL.size(); i++) {
             String payee = net.id(ALL.get((i + 1) % ALL.size())).toHex();
             assertEquals(

@@ -1,28 +1,28 @@
 package io.omerta.node.rent.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.Comparator;
-import io.omerta.node.rent.socket.DeskClient;
-import java.nio.file.Files;
-import io.omerta.node.rent.shell.GuestFiles;
-import java.io.IOException;
-import io.omerta.node.machine.ImageStore;
-import io.omerta.node.swarm.JobFolder;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.shell.GuestFiles;
+import io.omerta.node.rent.shell.Streams;
+import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.TaskLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.nio.file.Path;
-import io.omerta.node.rent.RentException;
-import java.nio.charset.StandardCharsets;
-import io.omerta.node.rent.shell.Streams;
-import io.omerta.node.swarm.TaskLog;
 import java.util.stream.Stream;
-import io.omerta.node.api.JobRequests;
 
 /** What a job's tasks have written, read from the node's folder: as one table, or as the log of one task. */
 public final class JobOutput {
@@ -43,7 +43,9 @@ public final class JobOutput {
 
     /** The {@code rows} in the order of the tasks, and {@code next} if more follow. */
     public ObjectNode table(JobRequests.JobTable request) throws IOException {
-        if (request.rows() < 1 || request.rows() > JobRequests.JobTable.ROWS_MAX || request.bytes() > JobRequests.JobTable.BYTES_MAX) {
+        if (request.rows() < 1
+                || request.rows() > JobRequests.JobTable.ROWS_MAX
+                || request.bytes() > JobRequests.JobTable.BYTES_MAX) {
             throw new RentException("a table has 1 to " + JobRequests.JobTable.ROWS_MAX + " rows, with up to "
                     + JobRequests.JobTable.BYTES_MAX + " bytes of each stream");
         }
@@ -68,11 +70,14 @@ public final class JobOutput {
     }
 
     private static boolean hasSucceeded(JsonNode end) {
-        return end.path("exit_code").asInt() == 0 && end.path("problem").asText().isEmpty();
+        return end.path("exit_code").asInt() == 0
+                && end.path("problem").asText().isEmpty();
     }
 
     private static OptionalInt exitCode(JsonNode end) {
-        return end.path("given_up").asBoolean() ? OptionalInt.empty() : OptionalInt.of(end.path("exit_code").asInt());
+        return end.path("given_up").asBoolean()
+                ? OptionalInt.empty()
+                : OptionalInt.of(end.path("exit_code").asInt());
     }
 
     private ObjectNode row(JsonNode end, int bytes) throws IOException {
@@ -89,7 +94,11 @@ public final class JobOutput {
         if (Files.isDirectory(outputs)) {
             try (Stream<Path> all = Files.walk(outputs)) {
                 List<Path> files = all.filter(Files::isRegularFile).sorted().toList();
-                files.stream().limit(FILES_SHOWN).forEach(file -> sizes.put(outputs.relativize(file).toString(), file.toFile().length()));
+                files.stream()
+                        .limit(FILES_SHOWN)
+                        .forEach(file -> sizes.put(
+                                outputs.relativize(file).toString(),
+                                file.toFile().length()));
                 if (files.size() > FILES_SHOWN) {
                     row.put("more_files", files.size() - FILES_SHOWN);
                 }
@@ -106,7 +115,8 @@ public final class JobOutput {
 
     private static GuestFiles.Piece piece(Path file, long offset, int bytesMax) throws IOException {
         byte[] content = Files.exists(file) ? ImageStore.read(file, offset, bytesMax) : new byte[0];
-        return new GuestFiles.Piece(offset, ByteBuffer.wrap(content), file.toFile().length());
+        return new GuestFiles.Piece(
+                offset, ByteBuffer.wrap(content), file.toFile().length());
     }
 
     /** @param attempt 0 until the task has written anything */
@@ -114,11 +124,16 @@ public final class JobOutput {
 
     public Log log(JobRequests.JobLog request, int bytesMax) throws IOException {
         if (request.task() >= view.path("tasks").asInt()) {
-            throw new RentException(
-                    "there is no task " + request.task() + "; the job has tasks 0 to " + (view.path("tasks").asInt() - 1));
+            throw new RentException("there is no task " + request.task() + "; the job has tasks 0 to "
+                    + (view.path("tasks").asInt() - 1));
         }
-        Optional<JsonNode> end = view.path("ends").valueStream().filter(each -> task(each) == request.task()).findAny();
-        List<TaskLog> logs = TaskLog.all(folder).stream().filter(log -> log.task() == request.task()).toList();
+        Optional<JsonNode> end = view.path("ends")
+                .valueStream()
+                .filter(each -> task(each) == request.task())
+                .findAny();
+        List<TaskLog> logs = TaskLog.all(folder).stream()
+                .filter(log -> log.task() == request.task())
+                .toList();
         int attempt = logs.isEmpty() ? 0 : logs.getLast().attempt();
         boolean isSame = request.attempt() == 0 || request.attempt() == attempt;
         GuestFiles.Piece[] pieces = new GuestFiles.Piece[2];
@@ -131,6 +146,8 @@ public final class JobOutput {
             }
         }
         boolean isRunning = end.isEmpty() && view.path("state").asText().equals("running");
-        return new Log(attempt, new Streams(isRunning, end.map(JobOutput::exitCode).orElse(OptionalInt.empty()), pieces[0], pieces[1]));
+        return new Log(
+                attempt,
+                new Streams(isRunning, end.map(JobOutput::exitCode).orElse(OptionalInt.empty()), pieces[0], pieces[1]));
     }
 }

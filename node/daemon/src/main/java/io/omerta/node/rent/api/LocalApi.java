@@ -1,8 +1,6 @@
 package io.omerta.node.rent.api;
 
-import io.omerta.node.rent.shell.Streams;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
@@ -12,12 +10,14 @@ import io.omerta.node.api.JobRequests;
 import io.omerta.node.api.JobRequests.SubmitJob;
 import io.omerta.node.api.Routes;
 import io.omerta.node.api.VmRequests;
+import io.omerta.node.config.NodeConfig;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
+import io.omerta.node.rent.shell.Streams;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.Pool;
@@ -55,7 +55,7 @@ final class LocalApi {
         this.jobs = jobs;
         this.commands = commands;
         this.socket = socket;
- this.machines = new RentedMachines(socket);
+        this.machines = new RentedMachines(socket);
         this.nodeFolder = socket.resolveSibling("..");
     }
 
@@ -71,17 +71,20 @@ final class LocalApi {
                 .lasting(VmRequests.Download.class, this::download)
                 .lasting(JobRequests.StartPool.class, this::pool)
                 .prompt(JobRequests.ScalePool.class, this::scale);
-        return new Routes()
-                .prompt(VmRequests.Version.class, request -> object().put("api", Commands.VERSION)
-                        .put("ready", true))
-                .prompt(VmRequests.Images.class, request -> images())
-                .prompt(JobRequests.JobTable.class, request -> JobOutput.of(socket, request.id()).table(request))
+        Routes all = new Routes()
+                .prompt(
+                        VmRequests.Version.class,
+                        request -> object().put("api", Commands.VERSION).put("ready", true))
+                .prompt(
+                        JobRequests.JobTable.class,
+                        request -> JobOutput.of(socket, request.id()).table(request))
                 .prompt(JobRequests.JobLog.class, request -> {
                     JobOutput.Log log = JobOutput.of(socket, request.id()).log(request, Streams.BYTES_MAX);
                     return log.streams().toJson().put("attempt", log.attempt());
                 })
                 .and(swarms.routes(new JobInputs(nodeFolder)))
                 .and(onVms);
+        return new ImageRequests(consumer, socket, nodeFolder.resolve(NodeConfig.FILE)).addTo(all);
     }
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {
@@ -115,16 +118,6 @@ final class LocalApi {
         return consumer.rentals().tenancy(id).rented.id();
     }
 
-    private JsonNode images() throws IOException {
-        ObjectNode answer = object();
-        ArrayNode images = answer.putArray("images");
-        consumer.images().all().forEach((name, image) -> images.addObject()
-                .put("name", name)
-                .put("bytes", image.bytes())
-                .put("architecture", image.architecture().word()));
-        return answer;
-    }
-
     private JsonNode exec(VmRequests.Exec request, Client client) throws Exception {
         String name = GuestCommand.newName();
         GuestCommand command = new GuestCommand(telling(client), machine(request.id()), name);
@@ -143,21 +136,25 @@ final class LocalApi {
 
     private JsonNode output(VmRequests.ProcessOutput request, Client client) throws Exception {
         GuestCommand command = new GuestCommand(telling(client), machine(request.id()), request.process());
-        return client.whileConnected(() ->
-                        command.output(request.offset(), request.errorOffset(), Streams.BYTES_MAX, request.waitSeconds()))
+        return client.whileConnected(() -> command.output(
+                        request.offset(), request.errorOffset(), Streams.BYTES_MAX, request.waitSeconds()))
                 .toJson();
     }
 
     private JsonNode kill(VmRequests.KillProcess request, Client client) throws IOException, InterruptedException {
-        return object().put("exit_code", new GuestCommand(telling(client), machine(request.id()), request.process()).kill());
+        return object().put(
+                        "exit_code",
+                        new GuestCommand(telling(client), machine(request.id()), request.process()).kill());
     }
 
     private JsonNode read(VmRequests.ReadFile request, Client client) throws Exception {
         if (request.length() > VmRequests.ReadFile.LENGTH_MAX) {
-            throw new RentException("\"length\" is at most " + VmRequests.ReadFile.LENGTH_MAX + "; read the rest from an offset");
+            throw new RentException(
+                    "\"length\" is at most " + VmRequests.ReadFile.LENGTH_MAX + "; read the rest from an offset");
         }
         GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
-        GuestFiles.Piece piece = client.whileConnected(() -> files.read(request.path(), request.offset(), request.length()));
+        GuestFiles.Piece piece =
+                client.whileConnected(() -> files.read(request.path(), request.offset(), request.length()));
         return object().put("content", piece.bytes()).put("total_bytes", piece.totalBytes());
     }
 

@@ -5,20 +5,27 @@ import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.DefaultImage;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.SavedImages;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.ImageNotes;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.PartFetch;
+import io.omerta.node.rent.shell.OutputEnds;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,15 +35,21 @@ import java.util.concurrent.TimeUnit;
 public final class ImageChoice {
     private static final int BUILD_SECONDS_MAX = 600;
     private static final long SMALL_BYTES_MAX = 256 << 20;
+    private static final int NOTE_BYTES = 1_000;
+    private static final long RESTORE_SECONDS_MIN = 120;
+    private static final long RESTORE_BYTES_PER_SECOND_MIN = 16 << 10;
 
     private final ImageStore images;
     private final ProviderRequests providers;
     private final PartFetch fetch;
+    private final SavedImages saved;
+    private final CompletableFuture<Path> socket = new CompletableFuture<>();
 
     ImageChoice(ImageStore images, ProviderRequests providers, PartFetch fetch) {
         this.images = images;
         this.providers = providers;
         this.fetch = fetch;
+        this.saved = new SavedImages(images);
     }
 
     /**
@@ -45,7 +58,11 @@ public final class ImageChoice {
      * @throws RentException if neither will do
      */
     Optional<Image> stored(Wish wish) throws IOException {
-        String name = wish.image();
+        Optional<SavedImages.Saved> changed = saved.find(wish.image());
+        if (changed.isPresent()) {
+            requireRoom(wish, changed.get());
+        }
+        String name = changed.filter(SavedImages.Saved::usesSmall).isPresent() ? SmallImage.NAME : wish.image();
         String needed = wish.start().architecture();
         Image image = images.find(name).orElse(null);
         if (image == null
@@ -53,7 +70,7 @@ public final class ImageChoice {
             if (name.equals(SmallImage.NAME)) {
                 return Optional.empty();
             }
-            Set<String> names = new TreeSet<>(images.names());
+            Set<String> names = new TreeSet<>(saved.allNames());
             names.add(SmallImage.NAME);
             throw new RentException(
                     image == null
@@ -67,6 +84,50 @@ public final class ImageChoice {
         }
         CloudDisk.requireUsable(images, image, wish.size());
         return Optional.of(image);
+    }
+
+    private void requireRoom(Wish wish, SavedImages.Saved image) throws IOException {
+        if (!Files.exists(saved.changes(wish.image()))) {
+            throw new RentException(
+                    "the image \"" + wish.image() + "\" is damaged: its files are missing; save it again");
+        }
+        if (!wish.start().architecture().equals(image.architecture())) {
+            throw new RentException("the image \"" + wish.image() + "\" is for " + image.architecture()
+                    + "; omit --arch or choose another image");
+        }
+        long needed = saved.memoryBytesMin(wish.image(), image);
+        if (wish.size().memoryBytes() < needed) {
+            throw new RentException(
+                    "the files of the image \"" + wish.image() + "\" are kept in the VM's memory; raise --memory to "
+                            + Math.ceilDiv(needed, 1 << 20) + " MiB or more");
+        }
+    }
+
+    /** Names the node's own socket, through which VMs are reached. */
+    public void reachVmsThrough(Path file) {
+        socket.complete(file);
+    }
+
+    boolean isSaved(Wish wish) throws IOException {
+        return saved.find(wish.image()).isPresent();
+    }
+
+    /** Puts the files of a saved image into its new VM. They reach nothing but its memory. */
+    void restore(Rented rented, ProgressListener say) throws IOException {
+        Path changes = saved.changes(rented.image());
+        long bytes = Files.size(changes);
+        say.line("sending the " + Math.ceilDiv(bytes, 1 << 20) + " MiB of saved files");
+        String line = SavedImages.restoringLine();
+        OutputEnds err = new OutputEnds(NOTE_BYTES);
+        try (RentedMachines machines = new RentedMachines(socket.join());
+                InputStream in = Files.newInputStream(changes)) {
+            long seconds = RESTORE_SECONDS_MIN + bytes / RESTORE_BYTES_PER_SECOND_MIN;
+            if (machines.to(rented.id()).use(seconds, shell -> shell.run(line, in, err, output -> {})) != 0) {
+                throw new IOException(err.text().strip() + "; if its memory is full, raise --memory");
+            }
+        } catch (IOException e) {
+            throw new RentException("the VM did not take the saved files: " + e.getMessage(), e);
+        }
     }
 
     /** The provider's small image, or one built here if it has none. */

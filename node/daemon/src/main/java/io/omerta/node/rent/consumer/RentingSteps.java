@@ -37,7 +37,7 @@ public final class RentingSteps {
     /** With the wait between two questions and that for the last answer, a request ends as soon as a call on a silent VM does. */
     private static final long SILENCE_NANOS = 25_000_000_000L;
 
-    private static final long POLL_NANOS = 100_000_000;
+    private static final long POLL_NANOS = 50_000_000;
     private static final long TELL_NANOS = 5_000_000_000L;
     private static final int SALT_BYTES = 32;
     private static final int CONSOLE_LINES = 12;
@@ -54,6 +54,9 @@ public final class RentingSteps {
 
     /** Whether this node has done its part, and the provider has to boot the VM. */
     private boolean isProvidersTurn;
+
+    /** Noted at the start: if the image is removed meanwhile, the VM must not go without its files. */
+    private boolean isSaved;
 
     /** When the provider that has reserved the VM has answered last. */
     private long heardNanos;
@@ -80,6 +83,7 @@ public final class RentingSteps {
     }
 
     Rented take(long waitSeconds) throws IOException {
+        isSaved = tenant.imageChoice().isSaved(wish);
         List<Offer> offers = PlaceWait.offers(tenant, wish, waitSeconds, say);
         Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
         List<RankedOffer> suiting = RankedOffer.of(offers, wish, tenant).stream()
@@ -329,6 +333,10 @@ public final class RentingSteps {
                 throw new RentException("the provider created a different VM than was ordered; it is released");
             }
             awaitSsh(tenancy, image);
+            isProvidersTurn = false; // the files may not fit
+            if (isSaved) {
+                tenant.imageChoice().restore(rented, say);
+            }
             up = true;
         } finally {
             if (!up) {
@@ -417,6 +425,11 @@ public final class RentingSteps {
                 requireComing(rented);
                 // Repeated, since that shows whether anybody still listens.
                 say.line(held.map(why -> "waiting, because " + why.text()).orElseGet(() -> waitingFor(rented, wanted)));
+            }
+            if (rented.microsPerHour() == 0) {
+                tenant.rentals()
+                        .rental(rented)
+                        .look(true); // the node's own round would add two seconds to a warm start
             }
             pause(POLL_NANOS);
         }

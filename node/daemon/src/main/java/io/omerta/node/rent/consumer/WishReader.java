@@ -5,6 +5,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.SavedImages;
 import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
@@ -76,7 +77,10 @@ public final class WishReader {
                     ? tenant.images()
                             .find(request.image())
                             .map(image -> image.architecture().word())
-                            .orElse("")
+                            .orElse(new SavedImages(tenant.images())
+                                    .find(request.image())
+                                    .map(SavedImages.Saved::architecture)
+                                    .orElse(""))
                     : Architecture.parse(asked).word();
         } catch (IOException damaged) {
             return ""; // reported when a VM is rented

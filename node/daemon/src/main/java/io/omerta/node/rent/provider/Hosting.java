@@ -167,12 +167,11 @@ public final class Hosting implements AutoCloseable {
     /** Answers a consumer. */
     public byte[] reply(PeerId from, Note question) throws IOException {
         if (sharedImage != null && providerService != null && providerService.serves(from)) {
-            byte[] ofImage =
-                    switch (question.about()) {
-                        case "image" -> sharedImage.describe().encode();
-                        case "part" -> sharedImage.piece(question);
-                        default -> null;
-                    };
+            byte[] ofImage = switch (question.about()) {
+                case "image" -> sharedImage.describe().encode();
+                case "part" -> sharedImage.piece(question);
+                default -> null;
+            };
             if (ofImage != null) {
                 return ofImage;
             }

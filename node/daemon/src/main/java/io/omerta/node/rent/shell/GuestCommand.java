@@ -1,6 +1,5 @@
 package io.omerta.node.rent.shell;
 
-import java.util.Map;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.swarm.DetachedScript;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
@@ -32,7 +32,8 @@ public final class GuestCommand {
     /** @param name from {@link #newName} */
     public GuestCommand(RentedMachines machines, String machine, String name) {
         if (!name.matches("[0-9a-f]{16}")) {
-            throw new RentException("a background command is named by the 16 hexadecimal digits that its start has returned");
+            throw new RentException(
+                    "a background command is named by the 16 hexadecimal digits that its start has returned");
         }
         this.machines = machines;
         this.machine = machine;
@@ -78,7 +79,9 @@ public final class GuestCommand {
                 .use(
                         seconds,
                         shell -> shell.run(
-                                timed(asArgument(shell, line), seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
+                                timed(asArgument(shell, line), seconds),
+                                new ByteArrayInputStream(input),
+                                new Foreground(out, err))));
         try {
             int status = call.await();
             return new Exit(
@@ -95,7 +98,8 @@ public final class GuestCommand {
 
     /** Starts the command so that it survives this program. */
     public void start(String line, byte[] input, long seconds) throws IOException, InterruptedException {
-        RentedMachines.Result started = script(shell -> detached.start(timed(asArgument(shell, line), seconds)), input, 0);
+        RentedMachines.Result started =
+                script(shell -> detached.start(timed(asArgument(shell, line), seconds)), input, 0);
         if (started.exitCode() != 0) {
             throw new RentException("the command did not start; /tmp of the VM may be full. " + started.err());
         }
@@ -130,7 +134,8 @@ public final class GuestCommand {
     }
 
     /** A piece of each stream of a started command. The status is read first, so that no output follows it. */
-    public Streams output(long offset, long errorOffset, int bytesMax, long waitSeconds) throws IOException, InterruptedException {
+    public Streams output(long offset, long errorOffset, int bytesMax, long waitSeconds)
+            throws IOException, InterruptedException {
         OptionalInt status = await(waitSeconds);
         GuestFiles files = new GuestFiles(machines, machine);
         return new Streams(
@@ -149,7 +154,8 @@ public final class GuestCommand {
         String text(MachineShell shell) throws IOException;
     }
 
-    private RentedMachines.Result script(String line, byte[] input, long seconds) throws IOException, InterruptedException {
+    private RentedMachines.Result script(String line, byte[] input, long seconds)
+            throws IOException, InterruptedException {
         return script(shell -> line, input, seconds);
     }
 
@@ -161,7 +167,8 @@ public final class GuestCommand {
         int status = new Uninterrupted<>(() -> machines.to(machine)
                         .use(
                                 seconds,
-                                shell -> shell.run(script.text(shell), new ByteArrayInputStream(input), new Foreground(out, err))))
+                                shell -> shell.run(
+                                        script.text(shell), new ByteArrayInputStream(input), new Foreground(out, err))))
                 .await();
         return new RentedMachines.Result(status, out.text(), err.text(), out.isCut() || err.isCut());
     }

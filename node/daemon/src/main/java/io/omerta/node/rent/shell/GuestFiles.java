@@ -65,8 +65,7 @@ public final class GuestFiles {
                 [ -f "$p" ] && [ -r "$p" ] || { echo 'not a readable file' >&2; exit 1; }
                 if [ -s "$p" ]; then size=$(stat -Lc %%s "$p"); else size=$(wc -c <"$p"); fi
                 printf %%0%sd $size; tail -c +%s "$p" | head -c %s
-                """
-                        .formatted(SIZE_DIGITS, offset + 1, length),
+                """.formatted(SIZE_DIGITS, offset + 1, length),
                 InputStream.nullInputStream(),
                 output -> answer.write(output.readNBytes(SIZE_DIGITS + length)));
         byte[] bytes = answer.toByteArray();
@@ -75,7 +74,9 @@ public final class GuestFiles {
             throw new RentException(path + ": the VM does not report its size");
         }
         int read = bytes.length - SIZE_DIGITS;
-        return new Piece(offset, ByteBuffer.wrap(bytes, SIZE_DIGITS, read).slice(),
+        return new Piece(
+                offset,
+                ByteBuffer.wrap(bytes, SIZE_DIGITS, read).slice(),
                 Math.max(Long.parseLong(size), read == 0 ? 0 : offset + read));
     }
 
@@ -85,15 +86,11 @@ public final class GuestFiles {
     /** Copies a file to a path, or a folder's content into a folder. */
     public Upload upload(Path local, String path) throws IOException {
         if (Files.isRegularFile(local)) {
-            long bytes = send(
-                    local,
-                    path,
-                    """
+            long bytes = send(local, path, """
                     [ ! -d "$p" ] || { echo 'is a folder; give the path of the new file' >&2; exit 1; }
                     mkdir -p "$(dirname "$p")" && d="$(dirname "$p")/.omerta-$$" && cat >"$d" &&
                       [ $(stat -c %%s "$d") = %s ] && chmod %s "$d" && mv -f "$d" "$p"
-                    """
-                            .formatted(Files.size(local), Files.isExecutable(local) ? "755" : "644"));
+                    """.formatted(Files.size(local), Files.isExecutable(local) ? "755" : "644"));
             return new Upload(bytes, LeftOut.NONE);
         }
         if (!Files.isDirectory(local)) {
@@ -102,10 +99,7 @@ public final class GuestFiles {
         Path archive = Files.createTempFile("omerta-upload-", ".tar");
         try {
             InputArchive.Packed packed = InputArchive.write(archive, local, List.of("."), List.of(), List.of());
-            long bytes = send(
-                    archive,
-                    path,
-                    """
+            long bytes = send(archive, path, """
                     d="$p/.omerta-$$"; mkdir -p "$d" && tar -xf - -C "$d" && [ -f "$d/complete" ] && cd "$d/files" &&
                       find . -mindepth 1 -maxdepth 1 -exec sh -c 'cp -a "$@" ../..' sh {} +
                     """);
@@ -134,18 +128,14 @@ public final class GuestFiles {
             Path received = draft.resolve("received");
             long limit = Math.min(bytesMax, JobFolder.spareBytes(draft));
             AtomicInteger kind = new AtomicInteger();
-            run(
-                    path,
-                    """
+            run(path, """
                     if [ -d "$p" ]; then printf d; tar -chf - -C "$p" .
                     elif [ -x "$p" ]; then printf x; cat "$p"
                     else printf f; cat "$p"; fi
-                    """,
-                    InputStream.nullInputStream(),
-                    output -> {
-                        kind.set(output.read());
-                        receive(path, output, received, limit);
-                    });
+                    """, InputStream.nullInputStream(), output -> {
+                kind.set(output.read());
+                receive(path, output, received, limit);
+            });
             long bytes = Files.size(received);
             Path copy = received;
             if (kind.get() == 'd') {

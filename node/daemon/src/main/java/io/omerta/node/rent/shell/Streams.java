@@ -3,6 +3,7 @@ package io.omerta.node.rent.shell;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalInt;
+
 /**
  * A piece of the standard output and of the standard error of a background command or a task.
  *

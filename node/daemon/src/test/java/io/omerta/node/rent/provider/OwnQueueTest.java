@@ -1,30 +1,31 @@
 package io.omerta.node.rent.provider;
 
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Files;
-import io.omerta.protocol.wire.Hash;
-import java.io.IOException;
-import io.omerta.node.rent.offer.ImageNotes;
-import io.omerta.node.machine.ImageStore;
-import java.util.List;
-import io.omerta.node.machine.MachineSize;
-import io.omerta.node.rent.offer.Note;
-import io.omerta.protocol.rental.Occupancy;
-import io.omerta.node.rent.offer.OfferTerms;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.omerta.protocol.wire.PeerId;
-import io.omerta.node.compute.ProcessMachines;
-import io.omerta.node.machine.QemuCheck;
-import io.omerta.node.machine.QemuMachines;
-import io.omerta.node.rent.offer.QueuePlace;
-import io.omerta.node.rent.offer.Sharing;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.rent.offer.ImageNotes;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.offer.QueuePlace;
+import io.omerta.node.rent.offer.Sharing;
+import io.omerta.protocol.rental.Occupancy;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OwnQueueTest {
     private static final PeerId HOLDER = PeerId.ofHex("01".repeat(PeerId.BYTES));
@@ -39,7 +40,8 @@ class OwnQueueTest {
         images.name("small", image);
         OfferTerms terms = new OfferTerms(1, new MachineSize(1, MEMORY), 2, 2_000_000, List.of(), List.of())
                 .shared(new Sharing(new Occupancy.Rules(25_000, 600_000, 60_000, true), 0));
-        try (Rentals rentals = new Rentals(new ProcessMachines(), folder.resolve("machines"), peer -> true, line -> {});
+        try (Rentals rentals =
+                        new Rentals(new ProcessMachines(), folder.resolve("machines"), peer -> true, line -> {});
                 ProviderService provider = new ProviderService(
                         () -> terms,
                         new QemuCheck("qemu", "7.2", true),

@@ -1,0 +1,142 @@
+package io.omerta.cli.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.VmRequests;
+import io.omerta.node.container.ImageReference;
+import io.omerta.node.machine.ImageContents;
+import io.omerta.node.machine.SmallImage;
+import io.omerta.node.rent.socket.DeskClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Lets an agent pull and save images. It can boot any image of its owner, and removes only those that agents have saved. */
+final class ImageTools {
+    private static final String IMAGE = "image";
+    private static final String AGENT = "agent";
+
+    private final MachineTools rentals;
+    private final Path socket;
+
+    ImageTools(MachineTools rentals, Path socket) {
+        this.rentals = rentals;
+        this.socket = socket;
+    }
+
+    List<AgentTool> tools() {
+        return List.of(
+                new AgentTool(
+                        "machine_images",
+                        "Lists the stored images and what each contains. A VM or job can also name a container image that is not stored yet.",
+                        true,
+                        new ToolInput(),
+                        (arguments, say) -> images().toPrettyString()),
+                rentals.background()
+                        .offer(new AgentTool(
+                                "machine_save",
+                                "Saves a VM's files, except /scratch, as an image on this computer. Later VMs and jobs start from it.",
+                                false,
+                                MachineTools.machine()
+                                        .text("name", "Of the new image.")
+                                        .optionalText("note", "What you have put in it."),
+                                (arguments, say) -> ask(
+                                                new VmRequests.SaveImage(
+                                                        rentals.running(arguments.text("machine")),
+                                                        arguments.text("name"),
+                                                        arguments.text("note"),
+                                                        AGENT),
+                                                say)
+                                        .toPrettyString())),
+                new AgentTool(
+                        "machine_image_remove",
+                        "Deletes an image that machine_save has made.",
+                        false,
+                        new ToolInput().text("name", "From machine_images."),
+                        (arguments, say) -> remove(arguments.text("name"), say)));
+    }
+
+    private JsonNode ask(Request request, Consumer<String> say) throws IOException {
+        try (DeskClient node = DeskClient.open(socket)) {
+            return node.ask(request, say);
+        }
+    }
+
+    /** The default image need not be stored: providers have it. */
+    private ArrayNode images() throws IOException {
+        ArrayNode images = DeskClient.ask(socket, new VmRequests.Images()).withArrayProperty("images");
+        if (!images.findValuesAsText("name").contains(SmallImage.NAME)) {
+            images.addObject().put("name", SmallImage.NAME).put("contents", ImageContents.OF_SMALL);
+        }
+        return images;
+    }
+
+    private JsonNode image(String name) throws IOException {
+        return images().valueStream()
+                .filter(each -> each.path("name").asText().equals(name))
+                .findAny()
+                .orElse(MissingNode.getInstance());
+    }
+
+    private String remove(String name, Consumer<String> say) throws IOException {
+        if (!image(name).path("saved_by").asText().equals(AGENT)) {
+            throw new ToolException(
+                    "no agent has saved an image \"" + name + "\"; only the node's owner removes other images");
+        }
+        return ask(new VmRequests.RemoveImage(name), say).toPrettyString();
+    }
+
+    /** A tool that rents VMs, which now pulls the image that it names. */
+    AgentTool pulling(AgentTool tool) {
+        tool.input()
+                .optionalText(
+                        IMAGE,
+                        "From machine_images, or a container image such as python:3-slim (default: small, which is only BusyBox).");
+        return tool.with((arguments, say) -> {
+            String name = arguments.text(IMAGE, SmallImage.NAME);
+            if (name.equals(SmallImage.NAME) || !image(name).isMissingNode()) {
+                return tool.action().run(arguments, say);
+            }
+            if (!ImageReference.isMeant(name)) {
+                throw new ToolException(
+                        "there is no image \"" + name + "\"; name a container image with its tag, such as " + name
+                                + ":latest, or one of these: " + String.join(", ", images().findValuesAsText("name")));
+            }
+            if (rentals.leftMicros() == 0) {
+                throw new ToolException(
+                        "you may spend nothing now, so no image is pulled; the node's owner sets the limit with --spend");
+            }
+            return tool.name().equals("machine_rent")
+                    ? pullAndRent(tool, arguments, say)
+                    : pullAndRun(tool, arguments, say);
+        });
+    }
+
+    /** The handle of a background call stands for both steps. */
+    private String pullAndRent(AgentTool rent, ToolArguments arguments, Consumer<String> say) throws Exception {
+        Map<String, Object> foreground = new HashMap<>(arguments.values());
+        foreground.remove(BackgroundCalls.ARGUMENT);
+        AgentTool both = new AgentTool(
+                rent.name(),
+                "",
+                false,
+                new ToolInput(),
+                (given, progress) -> pullAndRun(rent, new ToolArguments(foreground), progress));
+        return rentals.background().offer(both).action().run(arguments, say);
+    }
+
+    private String pullAndRun(AgentTool tool, ToolArguments arguments, Consumer<String> say) throws Exception {
+        JsonNode image = ask(new VmRequests.PullImage(arguments.text(IMAGE), ""), say);
+        return new JsonMapper()
+                .readValue(tool.action().run(arguments, say), ObjectNode.class)
+                .put("image_contents", image.path("contents").asText())
+                .toPrettyString();
+    }
+}
