@@ -1,38 +1,39 @@
 package io.omerta.node.machine;
 
-import java.util.stream.Collectors;
-import io.omerta.node.swarm.JobFolder;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
-import java.nio.file.Files;
-import io.omerta.protocol.wire.Hash;
-import java.util.HashSet;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
+import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.NoNetwork;
-import java.util.Optional;
-import java.nio.file.Path;
+import io.omerta.node.rent.consumer.SshKey;
+import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import io.omerta.node.rent.consumer.SshKey;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import io.omerta.node.tunnel.Tunnels;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.omerta.node.egress.Forward;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real guests that start from a saved state. */
 @Timeout(900)
@@ -42,8 +43,7 @@ class WarmStartIT {
     private static final int STARTS = "all".equals(System.getProperty("omerta.machines")) ? 20 : 3;
 
     /** Notes how it is started. Once the file "upgraded" is there, its board is one that earlier states do not fit. */
-    private static final String QEMU =
-            """
+    private static final String QEMU = """
             #!/bin/sh
             case "$*" in *-incoming*) kind=warm ;; *omerta.wait*) kind=blank ;; *) kind=cold ;; esac
             mkdir -p "$0.starts" && mkdir "$0.starts/$((10 + $(ls "$0.starts" | wc -l))) $kind"
@@ -61,6 +61,7 @@ class WarmStartIT {
     private Tunnels consumer;
     private QemuMachines machines;
     private Image image;
+    private Optional<Image.Part> inputs = Optional.empty();
 
     @BeforeEach
     void connect() throws IOException {
@@ -72,7 +73,13 @@ class WarmStartIT {
 
     private void provideWith(QemuCheck check) throws IOException {
         machines = new QemuMachines(
-                check, Scopes.find(), provider.get(), Guests.store(), session -> Optional.ofNullable(orders.get(session)), () -> Accelerator.TCG, 0);
+                check,
+                Scopes.find(),
+                provider.get(),
+                Guests.store(),
+                session -> Optional.ofNullable(orders.get(session)),
+                () -> Accelerator.TCG,
+                0);
         machines.startWarm(warnings::add);
     }
 
@@ -90,11 +97,17 @@ class WarmStartIT {
         Hash session = Hash.of(SecureRandom.getSeed(Hash.BYTES));
         SshKey key = SshKey.in(folder.resolve("key-" + orders.size()));
         Path own = Files.createDirectory(folder.resolve("vm-" + orders.size()));
-        orders.put(session, new Order(CONSUMER, size, image, key.publicKey(), number));
+        orders.put(session, new Order(CONSUMER, size, image, key.publicKey(), number, inputs, Set.of()));
         CompletableFuture<Boolean> heard = new CompletableFuture<>();
         Egress egress = consumer.loop()
                 .submit(() -> Egress.open(
-                        consumer, session, CONSUMER, EgressRules.of(List.of("none")), NoNetwork.ofConsumer(), Runnable::run, (nonce, by, sign) -> {}))
+                        consumer,
+                        session,
+                        CONSUMER,
+                        EgressRules.of(List.of("none")),
+                        NoNetwork.ofConsumer(),
+                        Runnable::run,
+                        (nonce, by, sign) -> {}))
                 .get();
         consumer.run(() -> egress.hear(22, 600_000_000_000L, heard::complete));
         try {
@@ -129,10 +142,7 @@ class WarmStartIT {
         Set<String> secrets = new HashSet<>();
         for (int start = 0; start < STARTS; start++) {
             long before = Instant.now().getEpochSecond();
-            List<String> lines = onNewVm(
-                    SIZE,
-                    start,
-                    """
+            List<String> lines = onNewVm(SIZE, start, """
                     set -e
                     head -c 32 /dev/urandom | sha256sum; cat /etc/dropbear/* | sha256sum; cat /proc/sys/kernel/random/boot_id
                     cat /root/.ssh/authorized_keys; date +%s; hostname -i; ip -o address show eth0 | grep -c 'inet '
@@ -150,15 +160,18 @@ class WarmStartIT {
     }
 
     @Test
-    void aDiskHasItsOwnSizeAndNotThatOfTheSavedGuest() throws Exception {
+    void disksHaveTheirOwnSizeAndContentAndNotThoseOfTheSavedGuest() throws Exception {
         provideWith(Guests.qemu());
         for (long mebibytes : List.of(64L, 96L)) {
+            Path archive = Files.writeString(folder.resolve("inputs"), ("" + mebibytes).repeat((int) mebibytes << 8));
+            inputs = Optional.of(Guests.store().inputsOf(CONSUMER).add(Image.Role.INPUTS, archive));
             assertEquals(
-                    List.of("" + (mebibytes << 11), "1", "1"),
+                    List.of("" + (mebibytes << 11), "1", "1", "" + mebibytes, Order.INPUTS_SERIAL + mebibytes),
                     onNewVm(
                             new MachineSize(1, SIZE.memoryBytes(), mebibytes << 20),
                             Order.ALONE,
-                            "cat /sys/block/vda/size; grep -c /scratch /proc/mounts; grep -c omerta.wait /proc/cmdline"));
+                            "cat /sys/block/vda/size; grep -c /scratch /proc/mounts; grep -c omerta.wait /proc/cmdline;"
+                                    + " cat /sys/block/vdb/size /sys/block/vdb/serial; head -c 2 /dev/vdb"));
         }
     }
 

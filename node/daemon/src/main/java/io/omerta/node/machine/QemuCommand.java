@@ -153,7 +153,8 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         return confined ? inside : outside;
     }
 
-    private List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch, Start start) {
+    private List<String> fromKernel(
+            Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch, Start start) {
         boolean hasRoot = order.image().part(Image.Role.ROOT).isPresent();
         boolean hasScratch = order.size().scratchBytes() > 0;
         String words = start == Start.BLANK
@@ -172,17 +173,21 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
                         + " quiet panic=-1 " + (start == Start.COLD ? words : "omerta.wait=1")));
         if (start != Start.COLD) {
             // A saved state does not include this file's content, but the guest remembers its length.
-            options.addAll(List.of("-fw_cfg", "name=opt/omerta,string=" + words + " ".repeat(WORDS_BYTES - words.length())));
+            options.addAll(
+                    List.of("-fw_cfg", "name=opt/omerta,string=" + words + " ".repeat(WORDS_BYTES - words.length())));
         }
         if (hasRoot) {
             String root = parts.get(Image.Role.ROOT);
             options.addAll(List.of(
-                    "-drive", (root == null ? EMPTY_DISK : "file=" + value(root) + ",format=raw") + ",if=virtio,readonly=on"));
+                    "-drive",
+                    (root == null ? EMPTY_DISK : "file=" + value(root) + ",format=raw") + ",if=virtio,readonly=on"));
         }
         if (hasScratch) {
             options.addAll(List.of(
                     "-drive",
-                    (scratch == null ? EMPTY_DISK : "file=" + scratch.file().getFileName() + ",format=luks,key-secret=k")
+                    (scratch == null
+                                    ? EMPTY_DISK
+                                    : "file=" + scratch.file().getFileName() + ",format=luks,key-secret=k")
                             + ",if=virtio,discard=unmap"));
         }
         return options;

@@ -88,7 +88,8 @@ final class QemuMachine implements Machines.Running {
     }
 
     /** Starts it from a saved state, and waits until the guest answers. */
-    void restore(Accelerator accelerator, Launcher warm, SavedState state, Path folder, long patienceNanos) throws IOException {
+    void restore(Accelerator accelerator, Launcher warm, SavedState state, Path folder, long patienceNanos)
+            throws IOException {
         start(accelerator, warm);
         state.send(folder, () -> {
             requireWanted();

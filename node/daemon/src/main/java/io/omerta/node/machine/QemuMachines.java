@@ -1,7 +1,5 @@
 package io.omerta.node.machine;
 
-import java.util.Locale;
-import java.util.function.Consumer;
 import static io.omerta.node.machine.QemuMachine.nameOf;
 
 import io.omerta.node.compute.Machines;
@@ -10,10 +8,12 @@ import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,16 +90,24 @@ public final class QemuMachines implements Machines {
     private QemuMachine add(Hash session, Path folder) throws IOException {
         Order order = orders.apply(session).orElseThrow(() -> new IOException("nobody has reserved it"));
         QemuMachine machine = new QemuMachine(
-                session, folder, order, tunnels, accelerator -> launch(session, folder, order, accelerator, QemuCommand.Start.COLD));
+                session,
+                folder,
+                order,
+                tunnels,
+                accelerator -> launch(session, folder, order, accelerator, QemuCommand.Start.COLD));
         machines.put(session, machine);
         return machine;
     }
 
-    private Guard launch(Hash session, Path folder, Order order, Accelerator accelerator, QemuCommand.Start start) throws IOException {
+    private Guard launch(Hash session, Path folder, Order order, Accelerator accelerator, QemuCommand.Start start)
+            throws IOException {
         ScratchDisk scratch = start == QemuCommand.Start.BLANK ? null : disk(session, folder, order);
         return Guard.start(
                 scopes.around(
-                        nameOf(session) + "-" + accelerator.word() + (start == QemuCommand.Start.COLD ? "" : "-" + start.name().toLowerCase(Locale.ROOT)),
+                        nameOf(session) + "-" + accelerator.word()
+                                + (start == QemuCommand.Start.COLD
+                                        ? ""
+                                        : "-" + start.name().toLowerCase(Locale.ROOT)),
                         order.size(),
                         command.of(nameOf(session), folder, order, images, accelerator, scratch, start)),
                 folder,
@@ -168,47 +176,49 @@ public final class QemuMachines implements Machines {
         warmStarts = new WarmStarts(warn);
     }
 
-    private boolean startsWarm(Hash session, Path folder, QemuMachine machine, Accelerator accelerator) throws IOException {
+    private boolean startsWarm(Hash session, Path folder, QemuMachine machine, Accelerator accelerator)
+            throws IOException {
         WarmStarts warm = warmStarts;
         Order order = machine.order();
         if (warm == null || !accelerators.isProven(accelerator) || images.spareBytes() < 2 * STATE_RESERVE_BYTES) {
             return false;
         }
         Optional<WarmStarts.Shape> shape = WarmStarts.Shape.of(order, images, accelerator);
-        return shape.isPresent() && warm.start(shape.get(), new WarmStarts.Vm() {
-            @Override
-            public SavedState save() throws IOException {
-                machine.stop();
-                long began = System.nanoTime();
-                Guard blank = launch(session, folder, order, accelerator, QemuCommand.Start.BLANK);
-                try {
-                    return SavedState.of(blank, folder, images.spareBytes() - STATE_RESERVE_BYTES, () -> {
-                        requireWanted();
-                        if (System.nanoTime() - began > BOOT_NANOS) {
-                            throw new IOException("the guest has not booted in time");
+        return shape.isPresent()
+                && warm.start(shape.get(), new WarmStarts.Vm() {
+                    @Override
+                    public SavedState save() throws IOException {
+                        machine.stop();
+                        long began = System.nanoTime();
+                        Guard blank = launch(session, folder, order, accelerator, QemuCommand.Start.BLANK);
+                        try {
+                            return SavedState.of(blank, folder, images.spareBytes() - STATE_RESERVE_BYTES, () -> {
+                                requireWanted();
+                                if (System.nanoTime() - began > BOOT_NANOS) {
+                                    throw new IOException("the guest has not booted in time");
+                                }
+                            });
+                        } finally {
+                            blank.end();
+                            Leftovers.end(nameOf(session));
                         }
-                    });
-                } finally {
-                    blank.end();
-                    Leftovers.end(nameOf(session));
-                }
-            }
+                    }
 
-            @Override
-            public void restore(SavedState state) throws IOException {
-                machine.restore(
-                        accelerator,
-                        chosen -> launch(session, folder, order, chosen, QemuCommand.Start.WARM),
-                        state,
-                        folder,
-                        RESTORE_NANOS);
-            }
+                    @Override
+                    public void restore(SavedState state) throws IOException {
+                        machine.restore(
+                                accelerator,
+                                chosen -> launch(session, folder, order, chosen, QemuCommand.Start.WARM),
+                                state,
+                                folder,
+                                RESTORE_NANOS);
+                    }
 
-            @Override
-            public void requireWanted() throws IOException {
-                machine.requireWanted();
-            }
-        });
+                    @Override
+                    public void requireWanted() throws IOException {
+                        machine.requireWanted();
+                    }
+                });
     }
 
     private void doubt(Accelerator accelerator) {

@@ -31,7 +31,9 @@ final class Qmp {
 
     /** Such as active, completed or failed. */
     static String migration(Path socket) throws IOException {
-        return ask(socket, "query-migrate", JSON.createObjectNode()).path("status").asText();
+        return ask(socket, "query-migrate", JSON.createObjectNode())
+                .path("status")
+                .asText();
     }
 
     /** Whether the machine stands still because a write to its disk has found no room. */

@@ -3,6 +3,7 @@ package io.omerta.node.machine;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+
 /**
  * A program for amd64 guests that makes Linux reseed its random generator at once, by one call on its standard input. No program of the
  * small image makes that call, and Debian's cloud kernel lacks the driver that does so when a VM is cloned.
@@ -32,8 +33,14 @@ final class ReseedProgram {
         ByteBuffer file = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         file.put(new byte[] {0x7f, 'E', 'L', 'F', 2, 1, 1}).position(16); // 64 bits, little-endian, version 1
         file.putShort((short) 2).putShort((short) 62).putInt(1); // executable, x86-64, version 1
-        file.putLong(BASE + length - CODE.length).putLong(HEADER_BYTES).putLong(0).putInt(0); // entry, segments, no sections
-        file.putShort(HEADER_BYTES).putShort(SEGMENT_HEADER_BYTES).putShort((short) 1).position(HEADER_BYTES);
+        file.putLong(BASE + length - CODE.length)
+                .putLong(HEADER_BYTES)
+                .putLong(0)
+                .putInt(0); // entry, segments, no sections
+        file.putShort(HEADER_BYTES)
+                .putShort(SEGMENT_HEADER_BYTES)
+                .putShort((short) 1)
+                .position(HEADER_BYTES);
         file.putInt(1).putInt(5).putLong(0); // loaded for reading and executing, from the file's start
         file.putLong(BASE).putLong(BASE).putLong(length).putLong(length).putLong(0x1000);
         return file.put(CODE).array();

@@ -1,22 +1,22 @@
 package io.omerta.node.machine;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.nio.ByteBuffer;
-import java.io.Closeable;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
-import java.nio.file.Path;
-import java.nio.channels.ServerSocketChannel;
 import io.omerta.node.ops.ShortPath;
+import java.io.Closeable;
+import java.io.IOException;
 import java.net.SocketException;
-import java.nio.file.StandardOpenOption;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.Selector;
 import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The memory and devices of a guest that has booted and waits for a renter. The file has no name, so it goes with this process. QEMU
@@ -82,19 +82,25 @@ final class SavedState implements Closeable {
                 ShortPath socket = new ShortPath(folder.resolve(SOCKET))) {
             server.bind(UnixDomainSocketAddress.of(socket.get())).configureBlocking(false);
             Qmp.migrate(folder.resolve("qmp"), SOCKET);
-            SocketChannel accepted;
-            while ((accepted = server.accept()) == null) {
+            SocketChannel accepted = server.accept();
+            while (accepted == null) {
                 rest(patience);
+                accepted = server.accept();
             }
             try (SocketChannel qemu = accepted) {
                 copy(qemu, bytesMax, patience);
             }
         }
-        for (String status; !(status = Qmp.migration(folder.resolve("qmp"))).equals("completed"); rest(patience)) {
-            if (status.equals("failed")) {
-                throw new IOException("QEMU cannot save its state");
-            }
+        while (!isComplete(Qmp.migration(folder.resolve("qmp")))) {
+            rest(patience);
         }
+    }
+
+    private static boolean isComplete(String status) throws IOException {
+        if (status.equals("failed")) {
+            throw new IOException("QEMU cannot save its state");
+        }
+        return status.equals("completed");
     }
 
     private void copy(SocketChannel qemu, long bytesMax, Patience patience) throws IOException {

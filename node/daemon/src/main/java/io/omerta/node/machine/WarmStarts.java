@@ -1,16 +1,17 @@
 package io.omerta.node.machine;
 
 import io.omerta.node.platform.Architecture;
-import java.util.function.Consumer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashSet;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Decides which VMs start from a {@link SavedState}, and keeps one for each shape of VM. Only the provider's own small image is saved,
  * with or without a root disk. The first VM of a shape boots that blank guest in place of its own. For use by several threads.
@@ -22,7 +23,14 @@ final class WarmStarts implements AutoCloseable {
     private static final int UNFIT_MAX = 64;
 
     /** All that must be the same in a state and in the VM that starts from it. */
-    record Shape(List<Image.Part> boot, int cpus, long mebibytes, boolean hasRoot, boolean hasScratch, boolean hasInputs, Accelerator accelerator) {
+    record Shape(
+            List<Image.Part> boot,
+            int cpus,
+            long mebibytes,
+            boolean hasRoot,
+            boolean hasScratch,
+            boolean hasInputs,
+            Accelerator accelerator) {
         /** Empty if such a VM has to boot. */
         static Optional<Shape> of(Order order, ImageStore images, Accelerator accelerator) throws IOException {
             if (order.image().architecture() != Architecture.AMD64 || accelerator == Accelerator.HVF) {
@@ -90,7 +98,8 @@ final class WarmStarts implements AutoCloseable {
             }
             vm.requireWanted();
             giveUp(shape);
-            warn.accept("VMs with " + shape.mebibytes() + " MiB boot each time until the node restarts, because a saved state does not work: "
+            warn.accept("VMs with " + shape.mebibytes()
+                    + " MiB boot each time until the node restarts, because a saved state does not work: "
                     + String.valueOf(e.getMessage()).split("; its console|\n", 2)[0]);
             return false;
         } finally {
