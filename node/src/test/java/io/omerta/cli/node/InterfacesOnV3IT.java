@@ -157,7 +157,7 @@ class InterfacesOnV3IT {
         command("swarm", "retry", job, "--out", out, "--", "echo again");
         assertTrue(command("swarm", "logs", job, "0").contains("again"));
         command("swarm", "results", job, "--out", folder.resolve("copy").toString());
-        assertTrue(command("swarm", "results", job, "--table").matches("(?s)task .*\n +0 +0 +again\\s*"));
+        assertTrue(command("swarm", "results", job, "--table").matches("(?s) +task .*\n +0 +0 +again\\s*"));
         command("swarm", "end", job);
 
         assertAllCalled(Stream.of(
