@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Tool calls that return a handle at once, for hosts that time out in spite of progress. They end with the server. */
 final class BackgroundCalls implements AutoCloseable {
     static final String ARGUMENT = "background";
-    static final String DESCRIPTION = "Return a handle at once, for machine_output and machine_kill.";
+    static final String DESCRIPTION = "Return a handle for machine_output at once.";
 
     private static final int RUNNING_MAX = 64;
     private static final int KEPT_MAX = 1_000;

@@ -59,8 +59,19 @@ public final class ToolInput {
         return this;
     }
 
+    /** What a model is shown. A limit that no sensible call reaches would only cost it tokens. */
     Map<String, Object> schema() {
-        return schema(properties);
+        Map<String, Object> shown = new LinkedHashMap<>(properties);
+        shown.replaceAll((name, property) -> property instanceof Map<?, ?> schema ? brief(schema) : property);
+        return schema(shown);
+    }
+
+    private static Map<Object, Object> brief(Map<?, ?> schema) {
+        Map<Object, Object> copy = new LinkedHashMap<>(schema);
+        if (copy.get("maximum") instanceof Long max && max >= 1 << 20) {
+            copy.remove("maximum");
+        }
+        return copy;
     }
 
     /** What a call is held to. For one wrong item of a list, a validator would name every alternative that it does not match. */
