@@ -93,12 +93,8 @@ final class ImageTools {
         return ask(new VmRequests.RemoveImage(name), say).toPrettyString();
     }
 
-    /** A tool that rents VMs, which now pulls the image that it names. */
+    /** Lets a tool that rents VMs pull the image that it names. */
     AgentTool pulling(AgentTool tool) {
-        tool.input()
-                .optionalText(
-                        IMAGE,
-                        "From machine_images, or a container image such as python:3-slim (default: small, which is only BusyBox).");
         return tool.with((arguments, say) -> {
             String name = arguments.text(IMAGE, SmallImage.NAME);
             if (name.equals(SmallImage.NAME) || !image(name).isMissingNode()) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.egress.TrafficRecord;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.VmLostException;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
  * where its machines may go, its owner says and no argument changes.
  */
 public final class MachineTools {
-    private static final String DEFAULT_IMAGE = "small";
     static final int MINUTES_MAX = 1_440;
     private static final int PORT_MAX = 65_535;
     private static final int RELEASE_LOOKS = 100;
@@ -87,12 +87,6 @@ public final class MachineTools {
                         true,
                         new ToolInput(),
                         (arguments, say) -> offers()),
-                new AgentTool(
-                        "machine_images",
-                        "Lists the images that a VM can boot. Only the node's owner can add one. \"small\" is BusyBox.",
-                        true,
-                        new ToolInput(),
-                        (arguments, say) -> images().toPrettyString()),
                 background.offer(new AgentTool(
                         "machine_rent",
                         "Rents a Linux VM and waits until it has booted, which may take minutes. It is deleted with its files when its time is over or you release it. Its provider can read its memory: put no secrets there.",
@@ -131,7 +125,7 @@ public final class MachineTools {
 
     /** Adds the arguments that {@link #wish} reads. */
     static ToolInput withSize(ToolInput input) {
-        return input.optionalText("image", "A name from machine_images (default: small).")
+        return input.optionalText("image", "From machine_images, or a container image such as python:3-slim (default: small, which is only BusyBox).")
                 .optionalNumber("cpus", 1, 256, "Processors (default: 1).")
                 .optionalNumber("memory_mib", 128, 1 << 20, "Memory, which also holds its files (default: 512).")
                 .optionalNumber("disk_mib", 0, 1 << 24, "An encrypted disk at /scratch (default: none).")
@@ -144,17 +138,9 @@ public final class MachineTools {
 
     /** For any provider if the list is empty. */
     Wish wish(ToolArguments arguments, List<PeerId> providers, long seconds) throws IOException {
-        String image = arguments.text("image", DEFAULT_IMAGE);
-        if (!image.equals(DEFAULT_IMAGE)) {
-            List<String> names = images().findValuesAsText("name");
-            if (!names.contains(image)) {
-                throw new ToolException("there is no image \"" + image
-                        + "\"; use one of these, or ask the node's owner to add it: " + String.join(", ", names));
-            }
-        }
         return new Wish(
                 providers,
-                image,
+                arguments.text("image", SmallImage.NAME),
                 new MachineSize(
                         (int) arguments.number("cpus", 1),
                         arguments.number("memory_mib", 512) << 20,
@@ -177,15 +163,6 @@ public final class MachineTools {
             providers.add(PeerId.ofHex(key));
         }
         return providers;
-    }
-
-    /** The default image need not be stored: providers have it. */
-    private JsonNode images() throws IOException {
-        ArrayNode images = (ArrayNode) machines.images();
-        if (!images.findValuesAsText("name").contains(DEFAULT_IMAGE)) {
-            images.addObject().put("name", DEFAULT_IMAGE);
-        }
-        return images;
     }
 
     private String offers() throws IOException {

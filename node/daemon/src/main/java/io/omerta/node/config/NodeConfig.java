@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 
 /** The values of all keys, given or not. Immutable. */
 public final class NodeConfig {
-    /** Keys of earlier releases. They have no effect, and must not keep an old folder from starting. */
     /** In a node's folder. */
     public static final String FILE = "omerta.yaml";
 
+    /** Keys of earlier releases. They have no effect, and must not keep an old folder from starting. */
     private static final List<String> REMOVED = List.of(
             "gossip.keepalive",
             "gossip.comparison",

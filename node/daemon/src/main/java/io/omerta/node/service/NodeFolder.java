@@ -133,7 +133,7 @@ public record NodeFolder(Path root) {
     }
 
     public Path config() {
-        return root.resolve("omerta.yaml");
+        return root.resolve(NodeConfig.FILE);
     }
 
     /** Whether this is the folder in which the node last ran. */
