@@ -160,6 +160,18 @@ class WarmStartIT {
     }
 
     @Test
+    void theReseedProgramExitsWithTheKernelsAnswer() throws Exception {
+        provideWith(Guests.qemu());
+        String script = """
+                reseed </dev/urandom; echo $?
+                reseed </dev/null; echo $?
+                echo nobody:x:9:9::/:/bin/sh >>/etc/passwd; su nobody -c 'reseed </dev/urandom'; echo $?
+                """;
+
+        assertEquals(List.of("0", "25", "1"), onNewVm(SIZE, Order.ALONE, script)); // ENOTTY and EPERM
+    }
+
+    @Test
     void disksHaveTheirOwnSizeAndContentAndNotThoseOfTheSavedGuest() throws Exception {
         provideWith(Guests.qemu());
         for (long mebibytes : List.of(64L, 96L)) {

@@ -6,7 +6,9 @@ import java.util.HexFormat;
 
 /**
  * A program for amd64 guests that makes Linux reseed its random generator at once, by one call on its standard input. No program of the
- * small image makes that call, and Debian's cloud kernel lacks the driver that does so when a VM is cloned.
+ * small image makes that call, and Debian's cloud kernel lacks the driver that does so when a VM is cloned (vmgenid). What is merely
+ * written to /dev/urandom waits for the next periodic reseeding, and until then all VMs of one saved state would draw the same bytes.
+ * The program is assembled here because the image is built on users' computers, without a compiler.
  */
 final class ReseedProgram {
     private static final long BASE = 0x400000;

@@ -240,8 +240,12 @@ public final class SmallImage {
     }
 
     /**
-     * Debian's static BusyBox runs its own applets whatever is in PATH, and its awk has no mathematics. The copy that is the shell
-     * therefore knows some by another name, whose capital last letter keeps the table sorted.
+     * The shell of Debian's static BusyBox runs its own applets whatever is in PATH, so no script or link can replace its awk, which has
+     * no mathematics, or its wget, which crashes on a timeout. The copy that is the shell therefore knows them by other names, whose
+     * capital last letter keeps the table sorted. The same goes for "busybox", which must lead to the unchanged copy.
+     *
+     * <p>Debian's dynamic build obeys PATH, but takes three times the CPU time for a short command, and lacks a dozen applets.
+     * test_real_vm.py notices a BusyBox in which the table is not found.
      */
     private static byte[] withoutReplaced(byte[] busybox) {
         String text = new String(busybox, StandardCharsets.ISO_8859_1);
