@@ -49,7 +49,7 @@ final class JobTools {
         return List.of(
                 new AgentTool(
                         "swarm_run",
-                        "Runs a batch job: one command many times, on VMs that it rents, replaces and releases itself. Read TASK.out, TASK.err and the files in TASK/ with result_read, giving the answer's \"results\" as the run.",
+                        "Runs a batch job: one command many times, on VMs that it rents, replaces and releases itself. The answer has a table of the results. Read whole streams (TASK.out, TASK.err) and the files in TASK/ with result_read, giving its \"results\" as the run.",
                         false,
                         JobArguments.addTo(
                                 new ToolInput()
@@ -63,15 +63,14 @@ final class JobTools {
                         "swarm_retry",
                         "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default. If an input has changed, give inputs again, or stored_inputs.",
                         false,
-                        JobArguments.addTo(
-                                new ToolInput()
-                                        .text("job", "Its id, from swarm_run.")
-                                        .text("sum", "Most credits that the job may cost, including its cost so far.")
-                                        .optionalText("command", "A new line of sh.")
-                                        .optionalFlag(
-                                                "stored_inputs",
-                                                "Use the job's stored inputs although the originals have changed."),
-                                out.results()),
+                        new ToolInput()
+                                .text("job", "Its id, from swarm_run.")
+                                .text("sum", "Most credits that the job may cost, including its cost so far.")
+                                .optionalText("command", "A new line of sh.")
+                                .optionalFlag(
+                                        "stored_inputs",
+                                        "Use the job's stored inputs although the originals have changed.")
+                                .optionalLike(JobArguments.addTo(new ToolInput(), out.results()), "As in swarm_run."),
                         this::run),
                 new AgentTool(
                         "swarm_status",

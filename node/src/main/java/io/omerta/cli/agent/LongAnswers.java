@@ -41,7 +41,7 @@ final class LongAnswers {
                         .text("id", "From the note in that answer.")
                         .optionalNumber("offset", 0, KEPT_CHARACTERS_MAX, "From the same note (default: 0)."),
                 (arguments, say) -> read(arguments.text("id"), (int) arguments.number("offset", 0)));
-        return Stream.concat(tools.stream().map(this::fitting), Stream.of(reader.asContained()))
+        return Stream.concat(tools.stream().map(this::fitting), Stream.of(reader))
                 .toList();
     }
 

@@ -125,7 +125,9 @@ public final class MachineTools {
 
     /** Adds the arguments that {@link #wish} reads. */
     static ToolInput withSize(ToolInput input) {
-        return input.optionalText("image", "From machine_images, or a container image such as python:3-slim (default: small, which is only BusyBox).")
+        return input.optionalText(
+                        "image",
+                        "From machine_images, or a container image such as python:3-slim (default: small, which is only BusyBox).")
                 .optionalNumber("cpus", 1, 256, "Processors (default: 1).")
                 .optionalNumber("memory_mib", 128, 1 << 20, "Memory, which also holds its files (default: 512).")
                 .optionalNumber("disk_mib", 0, 1 << 24, "An encrypted disk at /scratch (default: none).")

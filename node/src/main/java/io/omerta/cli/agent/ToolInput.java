@@ -52,8 +52,14 @@ public final class ToolInput {
         return add(name, description, Map.of("type", "integer", "minimum", min, "maximum", max));
     }
 
-    private ToolInput add(String name, String description, Map<String, Object> type) {
-        Map<String, Object> property = new LinkedHashMap<>(type);
+    /** Adds what another tool takes, all optional and with one description, which costs a model fewer tokens. */
+    ToolInput optionalLike(ToolInput other, String description) {
+        other.properties.forEach((name, schema) -> add(name, description, (Map<?, ?>) schema));
+        return this;
+    }
+
+    private ToolInput add(String name, String description, Map<?, ?> type) {
+        Map<Object, Object> property = new LinkedHashMap<>(type);
         property.put("description", description);
         properties.put(name, property);
         return this;

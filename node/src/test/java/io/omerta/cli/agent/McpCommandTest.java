@@ -128,6 +128,19 @@ class McpCommandTest {
         assertEquals(0, server.waitFor());
     }
 
+    /** In o200k_base, a token of this list has 4.2 to 4.3 characters. */
+    @Test
+    void theToolListStaysUnder6000Tokens() throws Exception {
+        Process server = new ProcessBuilder(server()).start();
+        try (Writer host = server.outputWriter(StandardCharsets.UTF_8)) {
+            host.append("{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/list\"}\n")
+                    .flush();
+            int length = server.inputReader(StandardCharsets.UTF_8).readLine().length();
+            assertTrue(length < 6_000 * 4.2, length + " characters");
+        }
+        assertEquals(0, server.waitFor());
+    }
+
     @Test
     void aScenarioInTheCallIsCheckedRunAndRead() throws IOException {
         Map<String, Object> scenario = Map.of("text", SmallScenario.GOSSIP);
