@@ -2,7 +2,11 @@ package io.omerta.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.container.ImageReference;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +24,26 @@ class OfferingTest {
         assertEquals(
                 "a price is at most 10000000 credits",
                 assertThrows(IllegalArgumentException.class, () -> Offering.credits(text))
+                        .getMessage());
+    }
+
+    @Test
+    void registriesAreNamedAsReferencesNameThem() {
+        List<String> allowed = Offering.registries("open\nregistry.example:5000");
+
+        assertEquals(8, allowed.size());
+        for (String image : List.of("python:3-slim", "ghcr.io/a/b:1", "registry.example:5000/app:1")) {
+            assertTrue(allowed.contains(ImageReference.parse(image).registry()), image);
+        }
+        assertEquals(List.of(), Offering.registries("none"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all", "https://ghcr.io", "ghcr.io/owner", "*.example", "open\nnone"})
+    void whatIsNoHostIsRefusedAsARegistry(String text) {
+        assertEquals(
+                "it is open, none, or a list of hosts, such as [open, registry.example:5000]",
+                assertThrows(IllegalArgumentException.class, () -> Offering.registries(text))
                         .getMessage());
     }
 }
