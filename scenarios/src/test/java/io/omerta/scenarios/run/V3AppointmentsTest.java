@@ -101,6 +101,14 @@ class V3AppointmentsTest {
         assertTrue(result.toString().contains("no copy of a statement has survived"), result::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"two-handovers.yaml", "restored-appointee.yaml"})
+    void ledgersAgreeOnceTheOwnersHaveAgreedOnASteward(String file) throws IOException {
+        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run", file)));
+
+        assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());
+    }
+
     @Test
     void aBackupFromDuringARentalDoesNotBringItsVmBack() throws IOException {
         PlanResult result =

@@ -138,6 +138,7 @@ final class PlanRun {
         // Equal ledgers need delivery in the end.
         arena.after(end + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
         arena.after(end + 2 * MoneyTerms.HOUR, "owners read status", arena.stewardship::followAppointment);
+        arena.after(end + 3 * MoneyTerms.HOUR, "owners agree", arena.stewardship::agreeOnSteward);
         arena.after(end + arena.challenge.world().graceSeconds() + SETTLING_SECONDS, "audit", this::finish);
         arena.stewardship.start();
     }

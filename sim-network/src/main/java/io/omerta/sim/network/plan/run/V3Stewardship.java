@@ -1,5 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.Choice;
@@ -210,6 +213,37 @@ final class V3Stewardship {
                 order(node, new MemberCommand.Follow(choice));
             }
         }
+    }
+
+    /** Members that follow different stewards take an invite from the largest group, as status says. None goes back behind a change. */
+    void agreeOnSteward() {
+        Map<List<Term>, List<Integer>> groups = arena.staying()
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        node -> arena.history(node).offices().handovers(), LinkedHashMap::new, Collectors.toList()));
+        List<Term> chosen = groups.keySet().stream()
+                .filter(changes -> groups.keySet().stream().noneMatch(other -> leadsTo(changes, other)))
+                .max(Comparator.comparingInt(changes -> requireNonNull(groups.get(changes)).size()))
+                .orElse(List.of());
+        groups.forEach((changes, nodes) -> {
+            // A node has to follow a handover by itself. Only an appointment has a key.
+            if (!changes.equals(chosen)
+                    && (!leadsTo(changes, chosen) || chosen.get(changes.size()).key() != null)) {
+                nodes.forEach(node -> takeInvite(node, requireNonNull(groups.get(chosen)).getFirst()));
+            }
+        });
+    }
+
+    private static boolean leadsTo(List<Term> first, List<Term> all) {
+        return first.size() < all.size() && all.subList(0, first.size()).equals(first);
+    }
+
+    private void takeInvite(int node, int inviter) {
+        long chosenMillis = arena.ledger(node).office().nextChoiceMillis(1000 * arena.clockSeconds());
+        order(
+                node,
+                new MemberCommand.Follow(
+                        requireNonNull(arena.membership(inviter).choice()).at(chosenMillis)));
     }
 
     /** A node's statements have changed. */
