@@ -197,6 +197,8 @@ def test_a_saved_vm_comes_back_with_its_changes_and_can_be_saved_again(node, bas
     with until_rented(node, image=saved.name, **options) as second:
         assert second.run(LISTING, cwd="work").stdout == listing
         second.run(f"[ ! -e {gone} ] && rm -r large 'a b' && echo 3 >'a b'", cwd="work")
+        with pytest.raises(OmertaError, match=f"could not be saved without it: {second.id}"):
+            node.remove_image(saved.name)
         again = second.save(f"{base}-2")
     node.remove_image(saved.name)
     with until_rented(node, image=again.name, **options) as third:

@@ -23,6 +23,8 @@ _METHODS = {
     "machine extend": "VM.extend()",
     "machine copy": "VM.download()",
     "machine image remove": "Node.remove_image()",
+    "node wallet": "Node.wallet()",
+    "node status": "Node.status()",
     "swarm list": "Node.jobs()",
     "swarm end": "Job.end()",
     "swarm retry": "Job.retry()",

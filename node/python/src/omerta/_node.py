@@ -165,7 +165,7 @@ class Node:
         return image(stored.get(name) or ask(self._socket, "pull_image", name=name))
 
     def remove_image(self, name: str) -> None:
-        """Delete an image. Running VMs go on, but a job that uses it can start no further one."""
+        """Delete an image from which no VM runs. A job that waits for VMs can then start none."""
         ask(self._socket, "remove_image", name=name)
 
     def rentals(self) -> list[Rental]:

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import IO, Self, cast
 
 from omerta import _options
@@ -66,7 +66,7 @@ def _require_capturable(size: int, remedy: str) -> None:
 
 
 def _execution(
-    command: str | Sequence[str], cwd: str, env: Mapping[str, str] | None, input: str | bytes, timeout: float | None
+    command: str | Sequence[str], cwd: str | PurePosixPath, env: Mapping[str, str] | None, input: str | bytes, timeout: float | None
 ) -> Json:
     data = input.encode() if isinstance(input, str) else input
     if len(data) > _INPUT_MIB_MAX << 20:
@@ -75,7 +75,7 @@ def _execution(
         "line": _options.shell_line(command),
         "input": base64.b64encode(data).decode(),
         "seconds": 0 if timeout is None else _options.seconds("timeout", timeout),
-    } | ({"cwd": cwd, "env": dict(env or {})} if cwd or env else {})
+    } | ({"cwd": str(cwd), "env": dict(env or {})} if cwd or env else {})
 
 
 class Process:
@@ -138,7 +138,7 @@ class VM:
         self,
         command: str | Sequence[str],
         *,
-        cwd: str = "",
+        cwd: str | PurePosixPath = "",
         env: Mapping[str, str] | None = None,
         input: str | bytes = b"",
         timeout: float | None = None,
@@ -174,7 +174,7 @@ class VM:
         self,
         command: str | Sequence[str],
         *,
-        cwd: str = "",
+        cwd: str | PurePosixPath = "",
         env: Mapping[str, str] | None = None,
         input: str | bytes = b"",
         timeout: float | None = None,

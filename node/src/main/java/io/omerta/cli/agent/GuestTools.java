@@ -81,7 +81,7 @@ final class GuestTools {
                                         LENGTH,
                                         4,
                                         MachineWork.FILE_BYTES_MAX,
-                                        "Most bytes to read (default: what fits 10,000 tokens).")
+                                        "Most bytes to read (default: what fits 10,000 tokens; this lifts that limit).")
                                 .optionalFlag(
                                         "as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
                         (arguments, say) -> telling(say).read(arguments),

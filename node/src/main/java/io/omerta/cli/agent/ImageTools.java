@@ -18,15 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Lets an agent pull and save images. It can boot any image of its owner, and removes only those that agents have saved. */
+/** Lets an agent pull and save images. It removes only those that agents have saved, and sees no other saved image unless its owner shares it. */
 final class ImageTools {
     private static final String IMAGE = "image";
     private static final String AGENT = "agent";
 
     private final MachineTools rentals;
     private final Path socket;
+    private final List<String> shared;
 
-    ImageTools(MachineTools rentals, Path socket) {
+    ImageTools(MachineTools rentals, Path socket, List<String> shared) {
+        this.shared = List.copyOf(shared);
         this.rentals = rentals;
         this.socket = socket;
     }
@@ -72,6 +74,10 @@ final class ImageTools {
     /** The default image need not be stored: providers have it. */
     private ArrayNode images() throws IOException {
         ArrayNode images = DeskClient.ask(socket, new VmRequests.Images()).withArrayProperty("images");
+        // A saved VM has whatever its renter left in it, such as a login.
+        images.removeIf(image -> image.has("saved_by")
+                && !image.path("saved_by").asText().equals(AGENT)
+                && !shared.contains(image.path("name").asText()));
         if (!images.findValuesAsText("name").contains(SmallImage.NAME)) {
             images.addObject().put("name", SmallImage.NAME).put("contents", ImageContents.OF_SMALL);
         }
@@ -103,28 +109,29 @@ final class ImageTools {
             if (!ImageReference.isMeant(name)) {
                 throw new ToolException(
                         "there is no image \"" + name + "\"; name a container image with its tag, such as " + name
-                                + ":latest, or one of these: " + String.join(", ", images().findValuesAsText("name")));
+                                + ":latest, or one of these: " + String.join(", ", images().findValuesAsText("name"))
+                                + ". The node's owner shares its own saved images with --image");
             }
             if (rentals.leftMicros() == 0) {
                 throw new ToolException(
                         "you may spend nothing now, so no image is pulled; the node's owner sets the limit with --spend");
             }
-            return tool.name().equals("machine_rent")
-                    ? pullAndRent(tool, arguments, say)
-                    : pullAndRun(tool, arguments, say);
+            return pullInCall(tool, arguments, say);
         });
     }
 
-    /** The handle of a background call stands for both steps. */
-    private String pullAndRent(AgentTool rent, ToolArguments arguments, Consumer<String> say) throws Exception {
-        Map<String, Object> foreground = new HashMap<>(arguments.values());
-        foreground.remove(BackgroundCalls.ARGUMENT);
+    /** The handle of a background call stands for both steps. Its result is the VM, or the id of the job. */
+    private String pullInCall(AgentTool tool, ToolArguments arguments, Consumer<String> say) throws Exception {
+        Map<String, Object> inner = new HashMap<>(arguments.values());
+        if (tool.name().equals("machine_rent")) {
+            inner.remove(BackgroundCalls.ARGUMENT);
+        }
         AgentTool both = new AgentTool(
-                rent.name(),
+                tool.name(),
                 "",
                 false,
                 new ToolInput(),
-                (given, progress) -> pullAndRun(rent, new ToolArguments(foreground), progress));
+                (given, progress) -> pullAndRun(tool, new ToolArguments(inner), progress));
         return rentals.background().offer(both).action().run(arguments, say);
     }
 

@@ -42,38 +42,49 @@ final class JobArguments {
 
     /** @param results the folder that inputs may come from */
     static ToolInput addTo(ToolInput input, Path results) {
-        return MachineTools.withSize(input.optionalNumber(
-                        "count", 1, JobOrder.COUNT_MAX, "Number of tasks (default: 1, or one for each of args).")
-                .optionalTexts(
-                        "args",
-                        "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
-                .optionalTexts(
-                        "inputs",
-                        "Files or folders inside " + results
-                                + " that each task gets. A folder goes without .git, .env files and what Git ignores, unless you list them.")
-                .optionalFlag(
-                        "cache_inputs", "Ask providers to keep the inputs, so that later jobs need not send them.")
-                .optionalTexts("outputs", "Patterns of files to fetch from each task, such as out/*.csv.")
-                .optionalTexts("env", "Variables, each as NAME=VALUE.")
-                .optionalText("setup", "A line of sh that runs once on each VM.")
-                .optionalText("checkpoint", "A folder of the task that is restored if it restarts on another VM.")
-                .optionalNumber("task_seconds", 1, 86_400, "Kill a task after this time (default: 3600).")
-                .optionalNumber("machines", 1, 200, "Most VMs at once (default: 4).")
-                .optionalNumber(
-                        "minutes",
-                        1,
-                        MachineTools.MINUTES_MAX,
-                        "Rent and renew VMs in steps of this length. Shorter steps let the sum pay for more VMs at once (default: 15).")
-                .optionalNumber(
-                        "tries", 1, 100, "How many lost VMs end a task (default: 3, and more while it makes progress).")
-                .optionalTexts(
-                        "repeat",
-                        "failed: run a failed task again at another provider. slow: let an idle VM run a copy of the slowest task.")
-                .optionalText(
-                        "verify",
-                        "Share of the tasks, such as 0.1, that run again at another provider to compare outputs.")
-                .optionalFlag("queue", "Wait for offers if none suits now. Returns the job's id at once.")
-                .optionalFlag(BackgroundCalls.ARGUMENT, "Return the job's id at once, for swarm_status."));
+        return MachineTools.withSize(
+                input.optionalNumber(
+                                "count",
+                                1,
+                                JobOrder.COUNT_MAX,
+                                "Number of tasks (default: 1, or one for each of args).")
+                        .optionalTexts(
+                                "args",
+                                "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
+                        .optionalTexts(
+                                "inputs",
+                                "Files or folders inside " + results
+                                        + " that each task gets. A folder goes without .git, .env files and what Git ignores, unless you list them.")
+                        .optionalFlag(
+                                "cache_inputs",
+                                "Ask providers to keep the inputs, so that later jobs need not send them.")
+                        .optionalTexts("outputs", "Patterns of files to fetch from each task, such as out/*.csv.")
+                        .optionalTexts("env", "Variables, each as NAME=VALUE.")
+                        .optionalText("setup", "A line of sh that runs once on each VM.")
+                        .optionalText(
+                                "checkpoint", "A folder of the task that is restored if it restarts on another VM.")
+                        .optionalNumber("task_seconds", 1, 86_400, "Kill a task after this time (default: 3600).")
+                        .optionalNumber("machines", 1, 200, "Most VMs at once (default: 4).")
+                        .optionalNumber(
+                                "minutes",
+                                1,
+                                MachineTools.MINUTES_MAX,
+                                "Rent and renew VMs in steps of this length. Shorter steps let the sum pay for more VMs at once (default: 15).")
+                        .optionalNumber(
+                                "tries",
+                                1,
+                                100,
+                                "How many lost VMs end a task (default: 3, and more while it makes progress).")
+                        .optionalTexts(
+                                "repeat",
+                                "failed: run a failed task again at another provider. slow: let an idle VM run a copy of the slowest task.")
+                        .optionalText(
+                                "verify",
+                                "Share of the tasks, such as 0.1, that run again at another provider to compare outputs.")
+                        .optionalFlag("queue", "Wait for offers if none suits now. Returns the job's id at once.")
+                        .optionalFlag(
+                                BackgroundCalls.ARGUMENT,
+                                "Return the job's id at once, for swarm_status; or a handle for machine_output, if its image must be pulled."));
     }
 
     private static JobPolicy policy(ToolArguments arguments) {

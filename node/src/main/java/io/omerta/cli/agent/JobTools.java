@@ -53,7 +53,9 @@ final class JobTools {
                         false,
                         JobArguments.addTo(
                                 new ToolInput()
-                                        .text("command", "A line of sh. $OMERTA_TASK is the task's number, from 0.")
+                                        .text(
+                                                "command",
+                                                "A line of sh, with -e and pipefail. $OMERTA_TASK is the task's number, from 0.")
                                         .text(
                                                 "sum",
                                                 "Most credits that the job may cost, such as 2 or 0.5; 0 takes only free VMs."),

@@ -55,7 +55,9 @@ final class MachineWork {
             addStream(answer, "error_", streams.err().first(length), streams.isRunning());
             if (streams.out().first(length).hasMore()
                     || streams.err().first(length).hasMore()) {
-                answer.put("more", "call again with next_offset and next_error_offset");
+                answer.put(
+                        "more",
+                        "call again with next_offset and next_error_offset; filter long output on the VM instead");
             }
             return answer.toPrettyString();
         };

@@ -61,6 +61,12 @@ public final class McpCommand implements Callable<Integer> {
     private List<String> allow = new ArrayList<>();
 
     @Option(
+            names = "--image",
+            paramLabel = "NAME",
+            description = "Let them use an image that you have saved, and read its files; may be repeated.")
+    private List<String> images = new ArrayList<>();
+
+    @Option(
             names = "--out",
             paramLabel = "DIR",
             description = "Folder for results, uploads and downloads (default: ${DEFAULT-VALUE}).")
@@ -149,7 +155,7 @@ public final class McpCommand implements Callable<Integer> {
             MachineTools rentals = new MachineTools(
                     machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
             List<AgentTool> tools =
-                    new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out));
+                    new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out, images));
             Stream.of(
                             new ScenarioTools(new ChildProgram(confinement), out).tools(),
                             new ChallengeTools(worker, out).tools())

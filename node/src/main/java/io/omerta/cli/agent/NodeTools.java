@@ -15,11 +15,14 @@ import java.util.stream.Stream;
 final class NodeTools {
     private NodeTools() {}
 
-    /** @param out the folder for the agent's files */
-    static List<AgentTool> of(MachineTools rentals, Path socket, Path out) {
+    /**
+     * @param out the folder for the agent's files
+     * @param shared the owner's saved images that the agent may use
+     */
+    static List<AgentTool> of(MachineTools rentals, Path socket, Path out, List<String> shared) {
         Map<String, AgentTool> tools = new LinkedHashMap<>();
         rentals.tools(socket, out).forEach(tool -> tools.put(tool.name(), tool));
-        ImageTools images = new ImageTools(rentals, socket);
+        ImageTools images = new ImageTools(rentals, socket, shared);
         List.of("machine_rent", "swarm_run", "swarm_retry")
                 .forEach(name -> tools.computeIfPresent(name, (same, tool) -> images.pulling(tool)));
         images.tools().forEach(tool -> tools.put(tool.name(), tool));

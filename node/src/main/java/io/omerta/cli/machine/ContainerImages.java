@@ -5,7 +5,6 @@ import io.omerta.node.container.ImageReference;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImagePull;
-import io.omerta.node.machine.ImageQuota;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.socket.DeskClient;
@@ -51,7 +50,7 @@ final class ContainerImages {
             boolean isCached,
             Consumer<String> progress) {
         try {
-            return new ImagePull(ImageQuota.none(store), applyConfig, isCached, false, progress).pull(name, arch);
+            return ImagePull.ofOwner(store, applyConfig, isCached, progress).pull(name, arch);
         } catch (IOException e) {
             throw new InvalidInputException(DeskClient.printable(String.valueOf(e.getMessage())), e);
         }

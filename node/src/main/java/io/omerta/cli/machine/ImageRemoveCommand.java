@@ -3,9 +3,11 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.container.LayerCache;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SavedImages;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,20 +46,34 @@ final class ImageRemoveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ImageStore store = MachineImageCommand.store(spec, node);
-        try (LayerCache layers = new LayerCache(store.layers(), terminal.err()::println)) {
-            SavedImages saved = new SavedImages(store);
-            Set<String> stored = saved.allNames();
-            for (String name : names) {
-                if (!stored.contains(name)) {
-                    throw new InvalidInputException("there is no image \"" + name + "\", so nothing was removed; "
-                            + (stored.isEmpty() ? "none is stored" : "the images are " + String.join(", ", stored)));
-                }
-            }
-            for (String name : new TreeSet<>(names)) {
-                long freed = saved.remove(name, layers);
-                terminal.out().println("removed " + name + ", which frees " + (freed >> 20) + " MiB");
+        SavedImages saved = new SavedImages(store);
+        Set<String> stored = saved.allNames();
+        for (String name : names) {
+            if (!stored.contains(name)) {
+                throw new InvalidInputException("there is no image \"" + name + "\", so nothing was removed; "
+                        + (stored.isEmpty() ? "none is stored" : "the images are " + String.join(", ", stored)));
             }
         }
+        for (String name : new TreeSet<>(names)) {
+            terminal.out().println("removed " + name + ", which frees " + (remove(name, store) >> 20) + " MiB");
+        }
         return CliExit.HELD.code();
+    }
+
+    /** A running node does it, since it knows whether a VM needs the image. Returns the bytes that were freed. */
+    private long remove(String name, ImageStore store) throws IOException {
+        DeskClient running;
+        try {
+            running = DeskClient.open(node.folder().machineSocket());
+        } catch (IOException notRunning) {
+            try (LayerCache layers = new LayerCache(store.layers(), terminal.err()::println)) {
+                return new SavedImages(store).remove(name, layers);
+            }
+        }
+        try (running) {
+            return running.ask(new VmRequests.RemoveImage(name), terminal.err()::println)
+                    .path("freed_bytes")
+                    .asLong();
+        }
     }
 }

@@ -15,7 +15,6 @@ import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageContents;
 import io.omerta.node.machine.ImagePull;
-import io.omerta.node.machine.ImageQuota;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
 import io.omerta.node.machine.SavedImages;
@@ -372,7 +371,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             try (ContainerArchive archive = new ContainerArchive(saved)) {
                 ContainerImage image = archive.image(architecture(store));
                 start = image.start("");
-                return new ImagePull(ImageQuota.none(store), !ignoreConfig, isCached, false, terminal.err()::println)
+                return ImagePull.ofOwner(store, !ignoreConfig, isCached, terminal.err()::println)
                         .rootDisk(image);
             } catch (IOException e) {
                 throw new IOException(saved + ": " + DeskClient.printable(FileTrouble.reason(e)), e);

@@ -334,7 +334,8 @@ class InterfacesOnV3IT {
 
     @Test
     void everyMcpToolWorks(@TempDir Path out) throws Exception {
-        Process server = new ProcessBuilder(omerta("mcp", "--spend", "20", "--out", out.toString()))
+        Process server = new ProcessBuilder(
+                        omerta("mcp", "--spend", "20", "--image", "shared", "--out", out.toString()))
                 .redirectError(folder.resolve("mcp.log").toFile())
                 .start();
         try {
@@ -390,6 +391,13 @@ class InterfacesOnV3IT {
         assertTrue(tool("answer_read", Map.of("id", note.group(1))).startsWith("1\n2\n"));
         tool("machine_save", Map.of("machine", vm, "name", "of-agent"));
         tool("machine_image_remove", Map.of("name", "of-agent"));
+        command("machine", "save", vm, "shared");
+        command("machine", "save", vm, "with-login");
+        String images = tool("machine_images", Map.of());
+        assertTrue(images.contains("shared") && !images.contains("with-login"), images);
+        JsonNode refusal = rpc(
+                "tools/call", Map.of("name", "machine_rent", "arguments", Map.of("minutes", 5, "image", "with-login")));
+        assertTrue(refusal.toString().contains("shares its own saved images with --image"), refusal.toString());
         tool("node_status", Map.of());
         tool("node_wallet", Map.of());
         tool("machine_release", Map.of("machine", vm));

@@ -1,6 +1,5 @@
 package io.omerta.cli.node;
 
-import java.util.Set;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,7 +113,9 @@ class WaysOutIT {
         awaitListed("bob", "cat", "dan");
         network.await(
                 "dan has the new key",
-                () -> network.folder("dan").network().equals(network.folder("bob").network()));
+                () -> network.folder("dan")
+                        .network()
+                        .equals(network.folder("bob").network()));
         network.launch("eve");
         network.awaitWarning("eve", "another term");
         for (String member : List.of("bob", "dan")) {
@@ -176,10 +178,13 @@ class WaysOutIT {
         network.foundWith("ann", "bob", "cat", "dan");
         network.stopAll("cat", "dan");
         network.run("ann", "handover", network.key("bob")).succeeded();
-        network.await("bob's sign-off", () -> !network.warnings("ann").contains("of " + network.shortId("bob"))
-                && !network.warnings("ann").contains(", " + network.shortId("bob")));
+        network.await(
+                "bob's sign-off",
+                () -> !network.warnings("ann").contains("of " + network.shortId("bob"))
+                        && !network.warnings("ann").contains(", " + network.shortId("bob")));
 
-        String warning = WayOut.of(network, "ann", "If they have left for good").follow().err();
+        String warning =
+                WayOut.of(network, "ann", "If they have left for good").follow().err();
 
         assertTrue(warning.contains("run \"omerta node handover " + network.shortId("bob") + "\" again"), warning);
         assertEquals(

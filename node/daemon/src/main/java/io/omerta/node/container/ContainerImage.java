@@ -19,6 +19,7 @@ public final class ContainerImage {
     private final JsonNode config;
     private final List<Blob> layers;
     private long heapBytes = Runtime.getRuntime().maxMemory();
+    private Consumer<FlatImage> limit = any -> {};
 
     ContainerImage(JsonNode config, List<Blob> layers, Architecture architecture) throws IOException {
         if (!config.has("architecture")) {
@@ -108,9 +109,14 @@ public final class ContainerImage {
                 : layers.stream().mapToLong(Blob::bytes).sum();
     }
 
-    /** Lets {@link #flatten} use only a part of the heap. */
-    public void limitHeap(long bytes) {
-        heapBytes = bytes;
+    /**
+     * Lets {@link #flatten} use only a part of the heap and of the disk.
+     *
+     * @param ofDisk names that limit in the error
+     */
+    public void limit(long heapBytes, long diskBytes, String ofDisk) {
+        this.heapBytes = heapBytes;
+        this.limit = files -> files.limitContent(diskBytes, ofDisk);
     }
 
     static List<String> words(JsonNode list) {
@@ -127,6 +133,7 @@ public final class ContainerImage {
      */
     public FlatImage flatten(boolean applyConfig, Consumer<String> progress) throws IOException {
         FlatImage files = new FlatImage(heapBytes);
+        limit.accept(files);
         try {
             for (int i = 0; i < layers.size(); i++) {
                 Blob layer = layers.get(i);

@@ -43,6 +43,10 @@ public final class FlatImage implements Closeable {
     private int entries;
     private long newestSeconds;
 
+    void limitContent(long bytes, String name) {
+        spool.limit(bytes, name);
+    }
+
     private static final class Node {
         final Map<String, Node> children = new TreeMap<>();
         Inode inode;

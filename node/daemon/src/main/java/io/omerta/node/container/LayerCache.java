@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -135,6 +136,15 @@ public final class LayerCache implements AutoCloseable {
         } else {
             DurableFile.write(list, List.copyOf(used));
         }
+        return deleteUnused(before);
+    }
+
+    /** Deletes the blobs that were opened here, unless an image uses them. */
+    public void discard() throws IOException {
+        var unused = deleteUnused(used);
+    }
+
+    private long deleteUnused(Collection<String> given) throws IOException {
         Set<String> needed = new HashSet<>();
         try (DirectoryStream<Path> lists = Files.newDirectoryStream(folder, "*" + LIST)) {
             for (Path each : lists) {
@@ -148,7 +158,7 @@ public final class LayerCache implements AutoCloseable {
                 boolean isOld = Files.getLastModifiedTime(blob)
                         .toInstant()
                         .isBefore(Instant.now().minus(UNUSED_KEPT));
-                if (!needed.contains(name) && (isOld || before.contains(name))) {
+                if (!needed.contains(name) && (isOld || given.contains(name))) {
                     freed += Files.size(blob);
                     Files.delete(blob);
                 }

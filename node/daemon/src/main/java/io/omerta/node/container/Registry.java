@@ -6,20 +6,25 @@ import io.omerta.http.HttpException;
 import io.omerta.http.Request;
 import io.omerta.http.Response;
 import io.omerta.http.Retries;
+import io.omerta.node.egress.Addressing;
 import io.omerta.node.platform.Architecture;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -53,6 +58,7 @@ public final class Registry {
     private final Retries.Pause pause;
     private RegistryLogin login;
     private URI repository;
+    private Predicate<URI> mayVisit = any -> true;
     private String authorization = "";
     private volatile boolean hasUsedLogin;
 
@@ -86,9 +92,20 @@ public final class Registry {
         this.repository = reference.address();
     }
 
-    /** Uses none of the user's logins from now on. */
-    public void forgetLogins() {
+    /** From now on it uses none of the user's logins, and visits only public addresses, the registry and those that are listed. */
+    public void confine(List<String> listed) {
         login = new RegistryLogin(Map.of());
+        mayVisit = address -> Objects.equals(address.getAuthority(), repository.getAuthority())
+                || listed.contains(address.getAuthority())
+                || isPublic(address.getHost());
+    }
+
+    private static boolean isPublic(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host)).allMatch(Addressing::isPublic);
+        } catch (UnknownHostException e) {
+            return true; // only a proxy can reach it
+        }
     }
 
     /** Where Podman and Docker keep the CAs of a registry. */
@@ -204,12 +221,12 @@ public final class Registry {
         String secret = secret(credentials);
         Response response = credentials.isPresent() && credentials.get().user().equals(RegistryLogin.TOKEN)
                 ? http.send(Request.post(
-                                next(repository, realm),
+                                hop(repository, realm),
                                 "application/x-www-form-urlencoded",
                                 query + "&client_id=omerta&grant_type=refresh_token&refresh_token=" + encoded(secret))
                         .hiding(secret)
                         .hiding(encoded(secret)))
-                : follow(request(next(repository, realm + (realm.contains("?") ? "&" : "?") + query), basic, 0)
+                : follow(request(hop(repository, realm + (realm.contains("?") ? "&" : "?") + query), basic, 0)
                         .hiding(secret));
         JsonNode json = new Blob(
                         "the token service's response",
@@ -237,7 +254,17 @@ public final class Registry {
     }
 
     private Response follow(Request request) throws IOException {
-        return http.follow(request, Registry::next);
+        return http.follow(request, this::hop);
+    }
+
+    private URI hop(URI from, String location) throws IOException {
+        URI to = next(from, location);
+        if (!mayVisit.test(to)) {
+            throw new IOException(reference.registry() + " refers to " + to.getHost()
+                    + (to.getPort() < 0 ? "" : ":" + to.getPort())
+                    + ", which is not public; the node's owner can add that to renting.registries");
+        }
+        return to;
     }
 
     /** Resolves an address that a server names. It may get a login, so plain HTTP has to stay on loopback. */

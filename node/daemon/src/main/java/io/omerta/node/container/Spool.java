@@ -20,6 +20,8 @@ final class Spool implements Closeable {
     private final FileChannel channel;
     private final long bytesMax;
     private long size;
+    private long limitBytes = BYTES_MAX;
+    private String limit = "the limit of " + (BYTES_MAX >> 30) + " GiB";
 
     record Span(long offset, long bytes) {
         static final Span EMPTY = new Span(0, 0);
@@ -32,9 +34,17 @@ final class Spool implements Closeable {
                 file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
+    /** @param name ends the sentence "it unpacks to more than" */
+    void limit(long bytes, String name) {
+        if (bytes < limitBytes) {
+            limitBytes = bytes;
+            limit = name;
+        }
+    }
+
     void requireRoom(long bytes) throws IOException {
-        if (bytes > BYTES_MAX - size) {
-            throw new IOException("it unpacks to more than the limit of " + (BYTES_MAX >> 30) + " GiB");
+        if (bytes > limitBytes - size) {
+            throw new IOException("it unpacks to more than " + limit);
         }
         if (bytes > bytesMax - size) {
             throw new IOException("it unpacks to more than the " + (bytesMax >> 20) + " MiB that are free in "

@@ -21,6 +21,12 @@ public final class Addressing {
         }
     }
 
+    /** Whether an address of either version can be reached from everywhere. */
+    public static boolean isPublic(InetAddress address) {
+        byte[] octets = address.getAddress();
+        return octets.length == Integer.BYTES ? Network.isPublic(number(octets)) : (octets[0] & 0xE0) == 0x20;
+    }
+
     /** An address as people write it. */
     public static String text(int number) {
         return (number >>> 24) + "." + (number >>> 16 & 255) + "." + (number >>> 8 & 255) + "." + (number & 255);

@@ -12,60 +12,86 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pulls a container image, and stores it under its reference.
  *
  * @param applyConfig whether VMs apply its Env, User and WorkingDir
  * @param isCached whether providers may keep it even if it is not public
- * @param isForProgram such a pull runs in the node, and uses no login: a private image would go to whoever provides the VM
+ * @param registries those that a program may use; null for the owner. A program's pull runs in the node, and uses no login: a private image
+ *     would go to whoever provides the VM.
  */
 public record ImagePull(
-        ImageQuota quota, boolean applyConfig, boolean isCached, boolean isForProgram, Consumer<String> progress) {
+        ImageQuota quota,
+        boolean applyConfig,
+        boolean isCached,
+        @Nullable List<String> registries,
+        Consumer<String> progress) {
     /** The node needs the rest for its own work. */
     private static final int HEAP_PART = 3;
 
+    /** A pull by the node's owner. */
+    public static ImagePull ofOwner(
+            ImageStore store, boolean applyConfig, boolean isCached, Consumer<String> progress) {
+        return new ImagePull(ImageQuota.none(store), applyConfig, isCached, null, progress);
+    }
+
     /** @param arch empty for that of the small image */
     public Image pull(String name, String arch) throws IOException {
-        ImageStore store = quota.store();
-        try (LayerCache layers = new LayerCache(store.layers(), progress)) {
-            ImageReference reference = ImageReference.parse(name);
-            progress.accept("pulling " + name + " from " + reference.registry());
-            Architecture architecture = arch.isEmpty()
-                    ? store.find(SmallImage.NAME).map(Image::architecture).orElseGet(Architecture::host)
-                    : Architecture.parse(arch);
-            Registry registry = new Registry(reference, System.getenv(), layers, progress);
-            if (isForProgram) {
-                registry.forgetLogins();
+        try (LayerCache layers = new LayerCache(quota.store().layers(), progress)) {
+            boolean isStored = false;
+            try {
+                Image image = pull(name, arch, layers);
+                isStored = true;
+                return image;
+            } finally {
+                if (!isStored && registries != null) {
+                    layers.discard(); // they would take up the quota, and belong to no image that a program could
+                    // remove
+                }
             }
-            Registry.Pinned pinned = registry.resolve(architecture);
-            if (isForProgram) {
-                pinned.image().limitHeap(Runtime.getRuntime().maxMemory() / HEAP_PART);
-            }
-            quota.require(pinned.image().downloadBytes());
-            List<Image.Part> parts = new ArrayList<>(kernel(architecture).parts());
-            parts.add(rootDisk(pinned.image()));
-            Image image = new Image(parts, architecture);
-            store.name(
-                    name,
-                    image,
-                    pinned.image().start(pinned.source()),
-                    isCached || reference.isPublic(registry.hasUsedLogin()));
-            layers.assignTo(name);
-            progress.accept("pinned to " + pinned.source());
-            return image;
         } catch (IOException | IllegalArgumentException e) {
             String reason =
                     e instanceof IOException trouble ? FileTrouble.describe(trouble) : String.valueOf(e.getMessage());
             throw new IOException(
                     "cannot pull " + name + ": "
-                            + (isForProgram
-                                    ? reason.replaceFirst(
+                            + (registries == null
+                                    ? reason
+                                    : reason.replaceFirst(
                                             "run \"docker login [^\"]*\"",
-                                            "ask the node's owner to pull it with a login")
-                                    : reason),
+                                            "ask the node's owner to pull it with a login")),
                     e);
         }
+    }
+
+    private Image pull(String name, String arch, LayerCache layers) throws IOException {
+        ImageStore store = quota.store();
+        ImageReference reference = ImageReference.parse(name);
+        progress.accept("pulling " + name + " from " + reference.registry());
+        Architecture architecture = arch.isEmpty()
+                ? store.find(SmallImage.NAME).map(Image::architecture).orElseGet(Architecture::host)
+                : Architecture.parse(arch);
+        Registry registry = new Registry(reference, System.getenv(), layers, progress);
+        if (registries != null) {
+            registry.confine(registries);
+        }
+        Registry.Pinned pinned = registry.resolve(architecture);
+        quota.require(pinned.image().downloadBytes());
+        if (registries != null) {
+            pinned.image().limit(Runtime.getRuntime().maxMemory() / HEAP_PART, quota.leftBytes(), quota.left());
+        }
+        List<Image.Part> parts = new ArrayList<>(kernel(architecture).parts());
+        parts.add(rootDisk(pinned.image()));
+        Image image = new Image(parts, architecture);
+        store.name(
+                name,
+                image,
+                pinned.image().start(pinned.source()),
+                isCached || reference.isPublic(registry.hasUsedLogin()));
+        layers.assignTo(name);
+        progress.accept("pinned to " + pinned.source());
+        return image;
     }
 
     private Image kernel(Architecture architecture) throws IOException {

@@ -12,14 +12,14 @@ public record ImageQuota(ImageStore store, long bytes) {
         return new ImageQuota(store, Long.MAX_VALUE);
     }
 
-    /** Counts named images, their downloaded layers and saved files; not what this node keeps as a provider. */
+    /** Counts named images, their downloaded layers and saved files; not what this node keeps as a provider. Can be negative. */
     public long leftBytes() throws IOException {
         long parts = store.all().values().stream()
                 .flatMap(image -> image.parts().stream())
                 .distinct()
                 .mapToLong(Image.Part::bytes)
                 .sum();
-        return Math.max(0, bytes - parts - bytesIn(store.layers()) - bytesIn(store.saved()));
+        return bytes - parts - bytesIn(store.layers()) - bytesIn(store.saved());
     }
 
     private static long bytesIn(Path folder) throws IOException {
@@ -39,7 +39,16 @@ public record ImageQuota(ImageStore store, long bytes) {
     }
 
     IOException exceeded() {
-        return new IOException("the stored images would exceed renting.image_quota of " + (bytes >> 20)
-                + " MiB; free some with \"omerta machine image remove\", or have the node's owner raise that key");
+        return new IOException("the stored images would exceed " + limit());
+    }
+
+    /** What is left, in words. */
+    String left() throws IOException {
+        return "the " + (Math.max(0, leftBytes()) >> 20) + " MiB that are left of " + limit();
+    }
+
+    private String limit() {
+        return "renting.image_quota of " + (bytes >> 20)
+                + " MiB; free some with \"omerta machine image remove\", or have the node's owner raise that key";
     }
 }

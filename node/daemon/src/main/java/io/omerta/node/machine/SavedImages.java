@@ -135,8 +135,9 @@ public final class SavedImages {
         if (name.equals(SmallImage.NAME)
                 || name.startsWith("omerta-small-")
                 || allNames().contains(name)) {
-            throw new IllegalArgumentException("there is an image \"" + name
-                    + "\" already; choose another name, or free this one with \"omerta machine image remove\"");
+            throw new IllegalArgumentException(
+                    "there is an image \"" + name
+                            + "\" already; choose another name. \"omerta machine image remove\" frees this one once no VM runs from it");
         }
     }
 
@@ -163,6 +164,7 @@ public final class SavedImages {
         boolean isWhole = false;
         try {
             receive(source, draft, quota);
+            quota.require(0); // a pull may have taken room meanwhile
             Saved saved = new Saved(VERSION, base, architecture(draft), memoryBytes, note, by);
             DurableFile.commit(draft, changes(name));
             DurableFile.write(file(name, FACTS), JSON.writeValueAsBytes(saved));

@@ -52,36 +52,45 @@ public record ConnectionFinding(String what, String detail, String remedy) {
                 .collect(Collectors.joining(", "));
         String start = "no answer from " + member + (tried.isEmpty() ? "" : " at " + tried) + ". ";
         return switch (obstacle.cause()) {
-            case STOPPED -> member(
-                    start + "Its node closed the last connection, so it is stopped or has returned at another address",
-                    reach());
-            case RELAY_QUOTA -> member(
-                    start + "The relay's hourly quota is spent",
-                    "wait, or ask the relay's owner to raise relay.per_hour");
-            case NO_RELAY -> member(
-                    start + "It is offline, or behind a NAT or firewall with no relay that both of you reach",
-                    "if it runs, let one member open a port with " + OPEN_A_PORT
-                            + " and keep relay.enabled; the others run " + CONNECT + " with that address");
+            case STOPPED ->
+                member(
+                        start
+                                + "Its node closed the last connection, so it is stopped or has returned at another address",
+                        reach());
+            case RELAY_QUOTA ->
+                member(
+                        start + "The relay's hourly quota is spent",
+                        "wait, or ask the relay's owner to raise relay.per_hour");
+            case NO_RELAY ->
+                member(
+                        start + "It is offline, or behind a NAT or firewall with no relay that both of you reach",
+                        "if it runs, let one member open a port with " + OPEN_A_PORT
+                                + " and keep relay.enabled; the others run " + CONNECT + " with that address");
             case NO_NETWORK -> member(start + "This computer has no network address", "connect it to a network");
-            case PRIVATE_ADDRESSES -> member(
-                    start + "These are private addresses, which work only in the same LAN",
-                    "in that LAN, check that the node runs and its firewall allows the port. From elsewhere, ask its owner to run "
-                            + OPEN_A_PORT + ", then run " + CONNECT + " with the public address");
-            case OTHER_IP_VERSION -> member(
-                    start + "One of you has only IPv4 addresses, the other only IPv6",
-                    "ask its owner for the other kind of address (" + OPEN_A_PORT
-                            + " gives one for IPv4), or for a member that has both, and run " + CONNECT);
-            case NO_HANDSHAKE -> member(
-                    start
-                            + "Something accepts TCP there, but it is another program, another member or a node with another network key",
-                    "check the address and both clocks; after a change of key, get a new invite and run \"omerta node rekey -\"");
-            case PORT_CLOSED -> member(
-                    start + "The port is closed: the node is stopped, or its router does not forward the port",
-                    reach());
-            case NO_ANSWER -> member(
-                    start
-                            + "Probably a NAT router or firewall is in the way, the address has changed, or the node is offline",
-                    reach());
+            case PRIVATE_ADDRESSES ->
+                member(
+                        start + "These are private addresses, which work only in the same LAN",
+                        "in that LAN, check that the node runs and its firewall allows the port. From elsewhere, ask its owner to run "
+                                + OPEN_A_PORT + ", then run " + CONNECT + " with the public address");
+            case OTHER_IP_VERSION ->
+                member(
+                        start + "One of you has only IPv4 addresses, the other only IPv6",
+                        "ask its owner for the other kind of address (" + OPEN_A_PORT
+                                + " gives one for IPv4), or for a member that has both, and run " + CONNECT);
+            case NO_HANDSHAKE ->
+                member(
+                        start
+                                + "Something accepts TCP there, but it is another program, another member or a node with another network key",
+                        "check the address and both clocks; after a change of key, get a new invite and run \"omerta node rekey -\"");
+            case PORT_CLOSED ->
+                member(
+                        start + "The port is closed: the node is stopped, or its router does not forward the port",
+                        reach());
+            case NO_ANSWER ->
+                member(
+                        start
+                                + "Probably a NAT router or firewall is in the way, the address has changed, or the node is offline",
+                        reach());
         };
     }
 

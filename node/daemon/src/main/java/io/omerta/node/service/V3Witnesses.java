@@ -129,8 +129,7 @@ final class V3Witnesses {
         List<PeerId> removed = ledger.read(PeerLedger::removedWitnesses);
         List<PeerId> fit = Stream.concat(
                         listedOf(present).stream(),
-                        ledger.read(PeerLedger::listedNeighbours).stream()
-                                .filter(list::mayHaveGrant))
+                        ledger.read(PeerLedger::listedNeighbours).stream().filter(list::mayHaveGrant))
                 .filter(peer -> !leaving.contains(peer) && !removed.contains(peer))
                 .distinct()
                 .toList();

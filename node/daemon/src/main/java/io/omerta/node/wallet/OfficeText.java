@@ -1,8 +1,8 @@
 package io.omerta.node.wallet;
 
-import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.v3.ledger.Fact.Removal;
+import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -118,7 +118,8 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
     /** To whom. */
     private Optional<PeerId> waitingHandover() {
         return report.next()
-                .filter(next -> next.signer().equals(steward()) && !next.steward().equals(steward()))
+                .filter(next ->
+                        next.signer().equals(steward()) && !next.steward().equals(steward()))
                 .map(Term::steward);
     }
 

@@ -61,6 +61,10 @@ public final class MockRegistry implements AutoCloseable {
         return "127.0.0.1:" + registry.getAddress().getPort();
     }
 
+    String storageHost() {
+        return "127.0.0.1:" + storage.getAddress().getPort();
+    }
+
     private static String authorization(HttpExchange exchange) {
         return Objects.toString(exchange.getRequestHeaders().getFirst("Authorization"), "");
     }

@@ -4,8 +4,12 @@ import static io.omerta.node.container.TestImage.assertRefused;
 import static io.omerta.node.container.TestImage.tar;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.machine.ImagePull;
+import io.omerta.node.machine.ImageQuota;
+import io.omerta.node.machine.ImageStore;
 import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +58,44 @@ class RegistryIT {
     }
 
     @Test
+    void aConfinedPullVisitsNoPrivateHostThatIsNotListed() throws IOException {
+        ContainerImage pinned = resolve(":1").image();
+        registry.storageAuthorizations.clear();
+
+        client.confine(List.of());
+        String refusal =
+                assertThrows(IOException.class, () -> TestImage.files(pinned)).getMessage();
+
+        assertTrue(refusal.contains(registry.storageHost() + ", which is not public"), refusal);
+        assertEquals(List.of(), registry.storageAuthorizations);
+        client.confine(List.of(registry.storageHost()));
+        assertEquals("a=first b=2", TestImage.files(pinned));
+    }
+
+    @Test
+    void aProgramsPullThatIsRefusedLeavesNoLayer() throws IOException {
+        ImageStore store = new ImageStore(folder.resolve("images"));
+        ImagePull pull =
+                new ImagePull(new ImageQuota(store, 1_000), true, false, List.of(registry.storageHost()), line -> {});
+
+        String refusal = assertThrows(IOException.class, () -> pull.pull(registry.host() + "/team/app:1", "amd64"))
+                .getMessage();
+
+        assertTrue(refusal.contains("renting.image_quota"), refusal);
+        assertEquals(1_000, pull.quota().leftBytes());
+    }
+
+    @Test
+    void unpackingEndsAtItsLimit() throws IOException {
+        ContainerImage pinned = resolve(":1").image();
+        pinned.limit(1 << 20, 5, "five bytes");
+
+        assertEquals(
+                "layer 2 of 2: it unpacks to more than five bytes",
+                assertThrows(IOException.class, () -> TestImage.files(pinned)).getMessage());
+    }
+
+    @Test
     void tokensAreRenewedAndNotSentToStorage() throws IOException {
         Registry.Pinned pinned = resolve(":1");
         assertEquals("a=first b=2", TestImage.files(pinned.image()));
@@ -79,13 +121,12 @@ class RegistryIT {
                 "#!/bin/sh\nread host; [ $1$host = get" + registry.host()
                         + " ] && echo '{\"Username\": \"ann\", \"Secret\": \"p:w\"}'\n");
         assertTrue(helper.toFile().setExecutable(true));
-        Object config =
-                switch (kind) {
-                    case "credHelpers" -> Map.of(kind, Map.of(registry.host(), "test"));
-                    case "credsStore" -> Map.of(kind, "test");
-                    case "identitytoken" -> Map.of("auths", Map.of(registry.host(), Map.of(kind, "r1")));
-                    default -> Map.of("auths", Map.of("http://" + registry.host() + "/v1/", Map.of("auth", AUTH)));
-                };
+        Object config = switch (kind) {
+            case "credHelpers" -> Map.of(kind, Map.of(registry.host(), "test"));
+            case "credsStore" -> Map.of(kind, "test");
+            case "identitytoken" -> Map.of("auths", Map.of(registry.host(), Map.of(kind, "r1")));
+            default -> Map.of("auths", Map.of("http://" + registry.host() + "/v1/", Map.of("auth", AUTH)));
+        };
         Files.write(file, TestImage.json(config));
         assertEquals("a=first b=2", pull(":1"));
         assertTrue(client.hasUsedLogin());

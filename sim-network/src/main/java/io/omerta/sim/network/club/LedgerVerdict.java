@@ -311,7 +311,8 @@ final class LedgerVerdict {
             expect(firmness, apart == 0, () -> "the firm ledger lags by " + credits(apart));
         } else {
             signed.transfers().stream()
-                    .filter(transfer -> history.firm().paidMicros(transfer.origin().id())
+                    .filter(transfer -> history.firm()
+                                    .paidMicros(transfer.origin().id())
                             < history.ledger().paidMicros(transfer.origin().id()))
                     .map(Transfer::payer)
                     .distinct()

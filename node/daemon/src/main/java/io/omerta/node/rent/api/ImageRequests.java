@@ -48,8 +48,11 @@ final class ImageRequests {
     private final Path socket;
     private final Path configuration;
 
-    /** The quota is checked before a change, and the lock of the layers is one for the whole process. */
-    private final Semaphore turn = new Semaphore(1, true);
+    /** For pulls and removals, since the lock of the layers is one for the whole process. */
+    private final Semaphore layersTurn = new Semaphore(1, true);
+
+    /** A slow registry must not keep a VM from being saved before it ends. */
+    private final Semaphore savesTurn = new Semaphore(1, true);
 
     ImageRequests(ConsumerService consumer, Path socket, Path configuration) {
         this.consumer = consumer;
@@ -71,14 +74,17 @@ final class ImageRequests {
         return routes.prompt(VmRequests.Images.class, request -> list())
                 .lasting(VmRequests.PullImage.class, (request, client) -> {
                     if (!ImageReference.isMeant(request.name())) {
-                        throw new RentException("a container image is named with its tag, such as python:3-slim");
+                        throw new RentException("there is no image \"" + request.name()
+                                + "\"; name a container image with its tag, such as python:3-slim, or one of these: "
+                                + String.join(", ", saved.allNames()));
                     }
                     pull(request.name(), request.architecture(), client);
                     return describe(request.name());
                 })
                 .lasting(VmRequests.SaveImage.class, this::save)
                 .lasting(
-                        VmRequests.RemoveImage.class, (request, client) -> inTurn(client, () -> remove(request.name())))
+                        VmRequests.RemoveImage.class,
+                        (request, client) -> inTurn(layersTurn, client, () -> remove(request.name())))
                 .before(VmRequests.Rent.class, this::pull)
                 .before(JobRequests.SubmitJob.class, (job, client) -> pull(job.machine(), client))
                 .before(JobRequests.StartPool.class, (pool, client) -> pull(pool.machine(), client))
@@ -99,7 +105,7 @@ final class ImageRequests {
         return new ImageQuota(store, config().get(ConfigKey.IMAGE_QUOTA));
     }
 
-    private <T> T inTurn(Client client, Callable<T> work) throws Exception {
+    private static <T> T inTurn(Semaphore turn, Client client, Callable<T> work) throws Exception {
         while (!turn.tryAcquire(1, TimeUnit.SECONDS)) {
             client.line("waiting until another image is pulled or saved");
         }
@@ -128,7 +134,10 @@ final class ImageRequests {
         ObjectNode entry = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", name)
-                .put("bytes", image.map(Image::bytes).orElse(0L))
+                .put(
+                        "bytes",
+                        image.map(Image::bytes).orElse(0L)
+                                + saved.changes(name).toFile().length())
                 .put(
                         "architecture",
                         image.map(each -> each.architecture().word()).orElse(""))
@@ -157,7 +166,7 @@ final class ImageRequests {
                     + "; the node's owner can add it to renting.registries, which allows "
                     + (allowed.isEmpty() ? "none" : String.join(", ", allowed)));
         }
-        ImagePull pull = new ImagePull(quota(), true, false, true, line -> {
+        ImagePull pull = new ImagePull(quota(), true, false, allowed, line -> {
             try {
                 client.line(line);
             } catch (IOException gone) {
@@ -165,6 +174,7 @@ final class ImageRequests {
             }
         });
         Image unused = inTurn(
+                layersTurn,
                 client,
                 () -> store.find(name).isPresent() ? store.find(name).orElseThrow() : pull.pull(name, architecture));
     }
@@ -178,6 +188,7 @@ final class ImageRequests {
         try {
             requireSameBase(vm);
             return inTurn(
+                    savesTurn,
                     client,
                     () -> client.whileConnected(() -> {
                         saved.save(
@@ -225,6 +236,12 @@ final class ImageRequests {
         if (!saved.allNames().contains(name)) {
             throw new RentException(
                     "there is no image \"" + name + "\"; the images are: " + String.join(", ", saved.allNames()));
+        }
+        List<String> users = consumer.rentals().runningFrom(name);
+        if (!users.isEmpty()) {
+            throw new RentException(
+                    "the image \"" + name + "\" was not removed, because these VMs run from it and could"
+                            + " not be saved without it: " + String.join(", ", users) + "; release them first");
         }
         try (LayerCache layers = new LayerCache(store.layers(), line -> {})) {
             return JsonNodeFactory.instance.objectNode().put("freed_bytes", saved.remove(name, layers));

@@ -232,6 +232,16 @@ public final class Rentals {
                 .toList();
     }
 
+    /** The ids of the VMs of an image that have not ended. */
+    public List<String> runningFrom(String image) {
+        return list().stream()
+                .filter(rented -> rented.image().equals(image)
+                        && tenancies.containsKey(rented.session())
+                        && standing(rented).stage().compareTo(Payment.Stage.RUNNING) <= 0)
+                .map(Rented::id)
+                .toList();
+    }
+
     private boolean isOld(Rented rented, long nowMillis) {
         return !tenancies.containsKey(rented.session())
                 && nowMillis - rental(rented).current().untilMillis() > LISTED_MILLIS;

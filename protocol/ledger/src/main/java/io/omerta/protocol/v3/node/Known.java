@@ -1,7 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import io.omerta.protocol.wire.PeerId;
-import java.util.stream.Stream;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Opening;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
@@ -9,8 +7,10 @@ import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a statement of office names, so that nobody counts it without all that its signer knew. A steward chooses how many heads, openings
@@ -71,7 +71,8 @@ final class Known {
         Terms terms = history.offices();
         Stream<PeerId> ofList = Stream.ofNullable(terms.roster())
                 .flatMap(list -> list.members().pinned().stream())
-                .flatMap(head -> history.fact(head) instanceof StewardAct act ? Stream.of(act.steward()) : Stream.empty());
+                .flatMap(head ->
+                        history.fact(head) instanceof StewardAct act ? Stream.of(act.steward()) : Stream.empty());
         return Stream.concat(ofList, terms.path().stream().map(Term::steward))
                 .distinct()
                 .flatMap(steward -> history.firstHeads(steward, BRANCHES_KEPT).stream())

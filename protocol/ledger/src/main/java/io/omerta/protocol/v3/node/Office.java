@@ -103,8 +103,7 @@ public final class Office {
     public Hash appoint(List<PeerId> witnesses, String keyId, boolean isForced, long nowMillis) {
         PeerId former = history.offices().present().steward();
         List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
-        Hash term = signTerm(
-                witnesses, isForced, new Fact.NewKey(keyId, Known.keys(history)), expelled, nowMillis);
+        Hash term = signTerm(witnesses, isForced, new Fact.NewKey(keyId, Known.keys(history)), expelled, nowMillis);
         if (!expelled.isEmpty()) {
             publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
         }

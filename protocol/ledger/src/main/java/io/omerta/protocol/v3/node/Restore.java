@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import java.util.Objects;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.store.Codec;
@@ -8,6 +7,7 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +90,8 @@ final class Restore {
             peers.put(peer, HEARD);
             flags.put(MEMBER_HEARD, true);
         }
-        if (Objects.equals(peer, history.roll().steward()) || (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty())) {
+        if (Objects.equals(peer, history.roll().steward())
+                || (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty())) {
             end();
         }
     }

@@ -1,7 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import java.util.stream.Stream;
-import io.omerta.protocol.v3.statement.Refusal;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,6 +21,7 @@ import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

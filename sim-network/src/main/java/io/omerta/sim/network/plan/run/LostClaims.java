@@ -1,7 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.session.history.Ruling;

@@ -141,10 +141,11 @@ final class Rental {
         Members members = arena.members;
         return switch (Objects.requireNonNullElse(withheld, "valid")) {
             case "valid" -> Optional.of(members.writer(paying.account()).receipt(paying.id(), total));
-            case "previous-lock" -> Optional.ofNullable(paying.before())
-                    .map(before -> members.writer(paying.account()).receipt(before, total));
-            case "bad-signature" -> Optional.of(
-                    members.writer(members.peer(Members.GATEWAY)).receipt(paying.id(), total));
+            case "previous-lock" ->
+                Optional.ofNullable(paying.before())
+                        .map(before -> members.writer(paying.account()).receipt(before, total));
+            case "bad-signature" ->
+                Optional.of(members.writer(members.peer(Members.GATEWAY)).receipt(paying.id(), total));
             default -> Optional.empty();
         };
     }

@@ -1,8 +1,5 @@
 package io.omerta.sim.network.plan.run;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.Choice;
@@ -18,12 +15,15 @@ import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -223,13 +223,15 @@ final class V3Stewardship {
                         node -> arena.history(node).offices().handovers(), LinkedHashMap::new, Collectors.toList()));
         List<Term> chosen = groups.keySet().stream()
                 .filter(changes -> groups.keySet().stream().noneMatch(other -> leadsTo(changes, other)))
-                .max(Comparator.comparingInt(changes -> requireNonNull(groups.get(changes)).size()))
+                .max(Comparator.comparingInt(
+                        changes -> requireNonNull(groups.get(changes)).size()))
                 .orElse(List.of());
         groups.forEach((changes, nodes) -> {
             // A node has to follow a handover by itself. Only an appointment has a key.
             if (!changes.equals(chosen)
                     && (!leadsTo(changes, chosen) || chosen.get(changes.size()).key() != null)) {
-                nodes.forEach(node -> takeInvite(node, requireNonNull(groups.get(chosen)).getFirst()));
+                nodes.forEach(node ->
+                        takeInvite(node, requireNonNull(groups.get(chosen)).getFirst()));
             }
         });
     }

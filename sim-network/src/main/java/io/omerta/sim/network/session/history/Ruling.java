@@ -1,13 +1,5 @@
 package io.omerta.sim.network.session.history;
 
-import io.omerta.protocol.v3.ledger.Fact.TopUp;
-import io.omerta.protocol.v3.ledger.Fact.Outcome;
-import io.omerta.protocol.v3.ledger.Ledger;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact;
@@ -16,16 +8,24 @@ import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Fact.Payment;
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.v3.ledger.Judge.Cause;
+import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.stats.Observation;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,7 +67,8 @@ public record Ruling(
     public Optional<Cause> causeOf(FirmPayment lost) {
         PeerId payer = ((Entry) requireNonNull(end.fact(lost.id()))).account();
         // Only a payment that still has its place can be waiting for others' money.
-        Set<PeerId> behind = end.ledger().isOnChain(lost.id()) ? accountsBehind(payer, end.ledger()) : Collections.singleton(payer);
+        Set<PeerId> behind =
+                end.ledger().isOnChain(lost.id()) ? accountsBehind(payer, end.ledger()) : Collections.singleton(payer);
         List<Overturned> found = overturned.stream()
                 .filter(decision -> behind.contains(accountOf(decision.fact())))
                 .toList();
@@ -94,9 +95,11 @@ public record Ruling(
         Map<PeerId, Set<PeerId>> debtors = new LinkedHashMap<>();
         end.forEach(fact -> {
             if (fact instanceof Payment payment && ledger.paidMicros(payment.id()) < payment.amountMicros()) {
-                debtors.computeIfAbsent(payment.payee(), first -> new LinkedHashSet<>()).add(payment.account());
+                debtors.computeIfAbsent(payment.payee(), first -> new LinkedHashSet<>())
+                        .add(payment.account());
             } else if (unpaidLock(fact, ledger) instanceof Lock lock) {
-                debtors.computeIfAbsent(lock.payee(), first -> new LinkedHashSet<>()).add(lock.account());
+                debtors.computeIfAbsent(lock.payee(), first -> new LinkedHashSet<>())
+                        .add(lock.account());
             }
         });
         Set<PeerId> accounts = new LinkedHashSet<>();
