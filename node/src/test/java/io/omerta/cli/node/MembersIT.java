@@ -121,7 +121,7 @@ class MembersIT {
         network.run("ann", "restore", backup).succeeded();
         network.start("ann");
         network.run("ann", "expel").refused("was restored", "omerta node status");
-        network.awaitWarning("ann", "acts in no office until a member has answered");
+        network.awaitWarning("ann", "nothing becomes firm until a member from before the restore has answered");
 
         network.start("bob");
         network.awaitWarning("ann", "until it has heard from " + network.shortId("lab"));

@@ -54,7 +54,7 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
             return Optional.of("this witness was restored. It pays, but testifies only once a member has answered");
         }
         return Optional.of((report.unheard().isEmpty()
-                        ? "this steward was restored. It pays, but acts in no office until a member has answered. If there is none"
+                        ? "this steward was restored. It pays, but nothing becomes firm until a member from before the restore has answered. If there is none"
                         : "this steward was restored, and is the only witness. It pays, but nothing becomes firm until it has heard from "
                                 + named(report.unheard())
                                 + ". Wait until they have been online. If they have left for good")

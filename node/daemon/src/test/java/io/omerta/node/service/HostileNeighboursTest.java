@@ -33,10 +33,18 @@ class HostileNeighboursTest {
         folder = TestNodes.made(temporary.resolve("node"));
         folder.introduce(List.of(inviters).stream().map(TestNodes::address).toList());
         process = NodeProcess.start(folder, temporary.resolve("log"), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
-        while (!Files.exists(folder.machineSocket())
-                || status().path("peers_connected").asInt() < inviters.length) {
+        while (peersConnected() < inviters.length) {
             assertTrue(process.isAlive(), Files.readString(temporary.resolve("log")));
             Thread.sleep(20);
+        }
+    }
+
+    /** -1 until the node listens, which is a moment after its socket exists. */
+    private int peersConnected() {
+        try {
+            return status().path("peers_connected").asInt();
+        } catch (IOException notYet) {
+            return -1;
         }
     }
 

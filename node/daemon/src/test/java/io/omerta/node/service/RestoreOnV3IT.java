@@ -193,11 +193,15 @@ class RestoreOnV3IT {
             assertEquals(1, net.warnings(founder, "this steward was restored").size());
 
             RunningNode member = other.join("member");
-            TestNodes.await(() -> net.warnings(founder, "restored").isEmpty());
+            TestNodes.await(() -> founder.admissions().obstacle().isEmpty());
             founder.admissions().admit(List.of(member.peerId()), false, true);
 
             other.awaitBalance(member, member.peerId(), GRANT_MICROS);
             other.awaitBalance(member, founder.peerId(), GRANT_MICROS);
+            // It cannot know that it has forgotten nobody.
+            assertEquals(1, net.warnings(founder, "witnesses --force").size());
+            other.ask(founder, "witnesses", "force", true);
+            assertEquals(List.of(), net.warnings(founder, "restored"));
         }
     }
 
