@@ -127,7 +127,7 @@ class ComplaintsIT {
     private void addBrokenImage(RunningNode node, String name) throws IOException {
         Path initramfs = root.resolve("initramfs");
         try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(initramfs))) {
-            for (String script : List.of("init", "nohup", "enter")) {
+            for (String script : List.of("init", "nohup", "enter", "wget", "inventory")) {
                 try (InputStream text = SmallImage.class.getResourceAsStream(script)) {
                     text.transferTo(packed);
                 }

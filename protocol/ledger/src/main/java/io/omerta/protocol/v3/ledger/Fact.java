@@ -155,7 +155,7 @@ public sealed interface Fact {
     /** @param replaced the ids of the keys that nothing had replaced, as far as its signer knew */
     record NewKey(String id, List<String> replaced) {
         /** Of an id, which the next change has to repeat. */
-        public static final int CHARACTERS_MAX = 64;
+        private static final int CHARACTERS_MAX = 64;
 
         public NewKey {
             replaced = List.copyOf(replaced);

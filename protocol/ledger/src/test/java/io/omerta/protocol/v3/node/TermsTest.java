@@ -316,7 +316,7 @@ class TermsTest {
 
     @Test
     void aKeyWhoseIdTheNextChangeCouldNotRepeatIsRefused() {
-        Fact.NewKey key = new Fact.NewKey("k".repeat(Fact.NewKey.CHARACTERS_MAX + 1), List.of());
+        Fact.NewKey key = new Fact.NewKey("k".repeat(65), List.of());
         Statement term =
                 steward.identity.author.term(steward.term().id(), ids(0), true, key, List.of(), Fact.Needs.NONE);
 
