@@ -66,7 +66,11 @@ def _require_capturable(size: int, remedy: str) -> None:
 
 
 def _execution(
-    command: str | Sequence[str], cwd: str | PurePosixPath, env: Mapping[str, str] | None, input: str | bytes, timeout: float | None
+    command: str | Sequence[str],
+    cwd: str | PurePosixPath,
+    env: Mapping[str, str] | None,
+    input: str | bytes,
+    timeout: float | None,
 ) -> Json:
     data = input.encode() if isinstance(input, str) else input
     if len(data) > _INPUT_MIB_MAX << 20:

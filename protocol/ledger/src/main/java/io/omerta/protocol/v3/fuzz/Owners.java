@@ -106,6 +106,13 @@ final class Owners {
         List<Member> out = present.stream()
                 .filter(member -> steward != null && !steward.lists(member.id))
                 .toList();
+        if (steward != null
+                && steward.office().dutiesWait()
+                && steward.history().roll().listed().equals(List.of(steward.id))) {
+            log.note(steward + " was restored and has no member to hear, so it forces a term");
+            log.count(Count.WAITS_AFTER_A_RESTORE, 1);
+            steward.propose(List.of(steward.id), true);
+        }
         for (Member member : out) {
             log.note(steward + " admits " + member + " again");
             requireNonNull(steward).admit(member.id);

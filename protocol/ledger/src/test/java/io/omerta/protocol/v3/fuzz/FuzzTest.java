@@ -54,6 +54,11 @@ class FuzzTest {
     }
 
     @Test
+    void aRestoredStewardWhoseOnlyMemberWasExpelledGoesOnByForce() {
+        assertNull(Fuzzer.run(7_501_652, List.of()).violation());
+    }
+
+    @Test
     void aSeedAlwaysDrawsTheSameHistory() {
         assertEquals(Fuzzer.run(2, List.of()), Fuzzer.run(2, List.of()));
     }
