@@ -102,7 +102,7 @@ class V3AppointmentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"two-handovers.yaml", "restored-appointee.yaml"})
+    @ValueSource(strings = {"two-handovers.yaml", "restored-appointee.yaml", "late-handovers.yaml"})
     void ledgersAgreeOnceTheOwnersHaveAgreedOnASteward(String file) throws IOException {
         PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run", file)));
 

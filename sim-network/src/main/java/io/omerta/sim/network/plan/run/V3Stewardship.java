@@ -215,8 +215,12 @@ final class V3Stewardship {
         }
     }
 
-    /** Members that follow different stewards take an invite from the largest group, as status says. None goes back behind a change. */
+    /**
+     * Members that follow different stewards take an invite from the largest group, as status says. None goes back behind a change.
+     * Their owners look again each day, since a term can arrive at any time.
+     */
     void agreeOnSteward() {
+        arena.after(MoneyTerms.DAY, "owners agree", this::agreeOnSteward);
         Map<List<Term>, List<Integer>> groups = arena.staying()
                 .boxed()
                 .collect(Collectors.groupingBy(
