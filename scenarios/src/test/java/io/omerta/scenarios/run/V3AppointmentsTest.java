@@ -110,6 +110,14 @@ class V3AppointmentsTest {
     }
 
     @Test
+    void aWitnessOwesNothingIfItsSignOffNamesWhatIsLost() throws IOException {
+        PlanResult result =
+                run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-sign-off.yaml")));
+
+        assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());
+    }
+
+    @Test
     void aBackupFromDuringARentalDoesNotBringItsVmBack() throws IOException {
         PlanResult result =
                 run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/restored-rental.yaml")));

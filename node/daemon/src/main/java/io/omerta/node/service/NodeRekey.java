@@ -124,8 +124,11 @@ final class NodeRekey {
     /** The key is stored first: after a crash in between, this can be repeated, but a term without its key would stop all invites. */
     private void askForAppointment(boolean isForced, ObjectNode details) {
         node.access().requireIn();
-        Membership former = members.membership();
-        if (members.isSteward(former)) {
+        // Where a handover names statements that are lost, the members and the ledger go by different stewards.
+        PeerId former = node.ledger()
+                .read(own -> own.node().history().offices().present().steward());
+        if (former.equals(node.peerId())
+                && !node.ledger().read(own -> own.node().office().lags())) {
             throw new NodeRefusedException(UNCHANGED
                     + ", because this node is the steward already. \"omerta node expel PEER\" excludes a member"
                     + " under a new key, and \"omerta node expel\" alone revokes all invites");
@@ -147,11 +150,12 @@ final class NodeRekey {
             }
         });
         describeChoice(details);
+        if (!former.equals(node.peerId())) {
+            details.put(
+                    details.has("waiting") ? "will_expel" : "expelled",
+                    node.names().text(former) + ", whose office this ends; \"omerta node admit\" lets it back in");
+        }
         details.put(
-                        details.has("waiting") ? "will_expel" : "expelled",
-                        node.names().text(former.steward().orElseThrow())
-                                + ", whose office this ends; \"omerta node admit\" lets it back in")
-                .put(
                         "members",
                         "the others stay listed, and keep the former key and steward until they take the invite;"
                                 + " \"omerta node expel PEER\" excludes one")

@@ -103,8 +103,10 @@ public final class Office {
     public Hash appoint(List<PeerId> witnesses, String keyId, boolean isForced, long nowMillis) {
         PeerId former = history.offices().present().steward();
         List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
+        // Without a follow, a handover whose money is lost would stay ahead in the roll.
+        boolean changesSteward = !expelled.isEmpty() || lags();
         Hash term = signTerm(witnesses, isForced, new Fact.NewKey(keyId, Known.keys(history)), expelled, nowMillis);
-        if (!expelled.isEmpty()) {
+        if (changesSteward) {
             publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
         }
         wake.accept(nowMillis);

@@ -314,6 +314,32 @@ class TermsTest {
         assertTrue(steward.firm().counts(payment));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4})
+    void aHandoverWhoseSignOffsNameWhatIsLostEndsWithAnybodysForcedAppointment(int applicant) {
+        Statement handover = steward.identity.author.term(
+                steward.term().id(), ids(1, 0, 2, 3), false, null, List.of(), Fact.Needs.NONE);
+        List<Statement> all = new ArrayList<>(List.of(handover));
+        for (int witness = 0; witness < 4; witness++) {
+            all.add(club.get(witness)
+                    .identity
+                    .author
+                    .signOff(handover.id(), List.of(Hash.ofWords(9, 9, 9, 9)), true, Fact.Needs.NONE));
+        }
+        gather();
+        club.members.forEach(member -> member.tell(steward.id, all));
+        gather(0, 1, 2, 3, 4, 5, 6);
+        assertTrue(payee.office().lags());
+
+        appoint(club.get(applicant), ids(applicant), true);
+        Hash payment = club.get(5).pay(payee, 1);
+        club.run(Club.HOUR);
+
+        assertTrue(club.members.stream().noneMatch(member -> member.office().lags()));
+        assertEquals(club.get(applicant).id, payee.history().roll().steward());
+        assertTrue(payee.firm().counts(payment));
+    }
+
     @Test
     void aKeyWhoseIdTheNextChangeCouldNotRepeatIsRefused() {
         Fact.NewKey key = new Fact.NewKey("k".repeat(65), List.of());
