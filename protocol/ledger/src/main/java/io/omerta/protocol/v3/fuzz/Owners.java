@@ -108,7 +108,8 @@ final class Owners {
                 .toList();
         if (steward != null
                 && steward.office().dutiesWait()
-                && steward.history().roll().listed().equals(List.of(steward.id))) {
+                && steward.office().unheardPeers().isEmpty()
+                && out.size() == present.size() - 1) {
             log.note(steward + " was restored and has no member to hear, so it forces a term");
             log.count(Count.WAITS_AFTER_A_RESTORE, 1);
             steward.propose(List.of(steward.id), true);

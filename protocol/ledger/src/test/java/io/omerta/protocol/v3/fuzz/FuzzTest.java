@@ -53,9 +53,10 @@ class FuzzTest {
         assertEquals(1, result.counts().get(Count.OWNERS_HAD_TO_AGREE));
     }
 
-    @Test
-    void aRestoredStewardWhoseOnlyMemberWasExpelledGoesOnByForce() {
-        assertNull(Fuzzer.run(7_501_652, List.of()).violation());
+    @ParameterizedTest
+    @ValueSource(longs = {7_501_652, 7_804_772})
+    void aRestoredStewardWhoseOnlyMemberWasExpelledGoesOnByForce(long seed) {
+        assertNull(Fuzzer.run(seed, List.of()).violation());
     }
 
     @Test
