@@ -7,7 +7,6 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +78,7 @@ final class Restore {
                 .toList();
     }
 
-    /** A peer has sent all that it has. Only the steward, or all members together, can tell that no handover has made this node the sole witness. */
+    /** A peer has sent all that it has. Every node goes on counting, since a later peer may show that it is the sole witness. */
     void answered(PeerId peer) {
         if (!isOn()) {
             return;
@@ -90,8 +89,7 @@ final class Restore {
             peers.put(peer, HEARD);
             flags.put(MEMBER_HEARD, true);
         }
-        if (Objects.equals(peer, history.roll().steward())
-                || (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty())) {
+        if (flags.containsKey(MEMBER_HEARD) && awaited().isEmpty()) {
             end();
         }
     }

@@ -130,19 +130,24 @@ class RestoreTest {
     }
 
     @Test
-    void aHandoverLongAfterARestoreWaitsForNoAbsentMember() {
-        Club club = Clubs.of(3, 1);
-        Member heir = club.get(1);
-        club.isolate(club.get(2));
-        heir.restore(heir.backup());
-        club.link(heir, club.get(0));
-        club.run(Millis.DAY);
-
-        club.get(0).propose(List.of(heir.id), false);
+    void aSoleWitnessWaitsAlsoIfTheFormerStewardHasNotSeenItsHandoverBegin() {
+        Club club = Clubs.of(6, 4);
+        Member former = club.get(0);
+        Member heir = club.get(4);
+        Member.Backup backup = heir.backup();
+        club.members.forEach(club::isolate);
+        Hash term = former.propose(List.of(heir.id), false);
+        club.meet(former, club.get(1));
+        club.linkAll(club.members.subList(1, 6));
         club.run(Millis.MINUTE);
+        assertEquals(term, heir.term().id());
 
-        assertTrue(heir.office().isSteward());
-        assertFalse(heir.office().dutiesWait());
+        heir.restore(backup);
+        club.meet(heir, former);
+        club.meet(heir, club.get(5));
+
+        assertEquals(term, heir.term().id());
+        assertTrue(heir.office().dutiesWait());
     }
 
     @ParameterizedTest
