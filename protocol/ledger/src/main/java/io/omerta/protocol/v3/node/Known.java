@@ -60,8 +60,8 @@ final class Known {
     }
 
     /**
-     * The last acts that count, in the order of their stewards. Of too many it keeps the branches that arrived first, so that a thief of a
-     * steward's key cannot displace what was signed before the theft.
+     * The last acts that count, in the order of their stewards. Of too many it keeps each steward's branches that arrived first. At a node
+     * that was away, those can be a thief's.
      */
     static List<Hash> heads(History history) {
         List<Hash> all = history.countedHeads();

@@ -242,10 +242,20 @@ public final class Dossier {
      * @param honest the nodes between which everything has spread
      */
     public static Optional<String> owed(History history, Stream<PeerId> honest, Function<PeerId, LedgerNode> ledger) {
-        return Judge.owed(
-                history,
-                honest.filter(peer -> !ledger.apply(peer).office().isRestoring()
-                                && ledger.apply(peer).history().members().equals(history.members()))
-                        .toList());
+        List<PeerId> able = honest.filter(peer -> !ledger.apply(peer).office().isRestoring()
+                        && ledger.apply(peer).history().members().equals(history.members()))
+                .toList();
+        // The judge takes what a sign-off lacks for lost, which it is not if another node has it.
+        Term present = history.offices().present();
+        int signOffs = history.offices().signOffsIn(present).size();
+        return able.stream()
+                        .anyMatch(peer -> ledger.apply(peer)
+                                        .history()
+                                        .offices()
+                                        .signOffsIn(present)
+                                        .size()
+                                > signOffs)
+                ? Optional.of("a sign-off counts at some honest nodes only")
+                : Judge.owed(history, able);
     }
 }
