@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.api.Request;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.container.ImageReference;
@@ -102,7 +103,7 @@ final class ImageTools {
     /** Lets a tool that rents VMs pull the image that it names. */
     AgentTool pulling(AgentTool tool) {
         return tool.with((arguments, say) -> {
-            String name = arguments.text(IMAGE, SmallImage.NAME);
+            String name = arguments.text(IMAGE, imageOfJob(arguments));
             if (name.equals(SmallImage.NAME) || !image(name).isMissingNode()) {
                 return tool.action().run(arguments, say);
             }
@@ -116,13 +117,25 @@ final class ImageTools {
                 throw new ToolException(
                         "you may spend nothing now, so no image is pulled; the node's owner sets the limit with --spend");
             }
-            return pullInCall(tool, arguments, say);
+            return pullInCall(tool, name, arguments, say);
         });
     }
 
+    /** A retry keeps its job's image, whose name may stand for one of the owner's by now. */
+    private String imageOfJob(ToolArguments arguments) throws IOException {
+        if (!arguments.has("job") || !rentals.hasJob(arguments.text("job"))) {
+            return SmallImage.NAME;
+        }
+        return DeskClient.ask(socket, new JobRequests.ViewJob(arguments.text("job"), 0, 0))
+                .path(IMAGE)
+                .asText(SmallImage.NAME);
+    }
+
     /** The handle of a background call stands for both steps. Its result is the VM, or the id of the job. */
-    private String pullInCall(AgentTool tool, ToolArguments arguments, Consumer<String> say) throws Exception {
+    private String pullInCall(AgentTool tool, String name, ToolArguments arguments, Consumer<String> say)
+            throws Exception {
         Map<String, Object> inner = new HashMap<>(arguments.values());
+        inner.put(IMAGE, name);
         if (tool.name().equals("machine_rent")) {
             inner.remove(BackgroundCalls.ARGUMENT);
         }

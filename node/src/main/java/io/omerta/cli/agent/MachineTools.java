@@ -351,6 +351,10 @@ public final class MachineTools {
                                 > micros(machine, "credits_paid") + micros(machine, "credits_fees"));
     }
 
+    boolean hasJob(String job) throws IOException {
+        return spending.jobs().contains(job);
+    }
+
     /** 0 if the node does not give it. */
     static long micros(JsonNode answer, String field) {
         return Amount.micros(answer.path(field).asText("0"));

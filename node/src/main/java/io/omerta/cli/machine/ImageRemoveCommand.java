@@ -7,6 +7,7 @@ import io.omerta.node.api.VmRequests;
 import io.omerta.node.container.LayerCache;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SavedImages;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -74,6 +75,8 @@ final class ImageRemoveCommand implements Callable<Integer> {
             return running.ask(new VmRequests.RemoveImage(name), terminal.err()::println)
                     .path("freed_bytes")
                     .asLong();
+        } catch (RentException refused) {
+            throw new InvalidInputException(String.valueOf(refused.getMessage()), refused);
         }
     }
 }

@@ -364,7 +364,7 @@ class InterfacesOnV3IT {
         }
     }
 
-    private void useTools(Path out) throws IOException {
+    private void useTools(Path out) throws IOException, InterruptedException {
         tool("machine_offers", Map.of());
         tool("machine_images", Map.of());
         String vm = JSON.readTree(tool("machine_rent", Map.of("minutes", 30, "memory_mib", 192)))
@@ -400,6 +400,22 @@ class InterfacesOnV3IT {
         assertTrue(refusal.toString().contains("shares its own saved images with --image"), refusal.toString());
         tool("node_status", Map.of());
         tool("node_wallet", Map.of());
+        tool("machine_save", Map.of("machine", vm, "name", "reused"));
+        String ended = JSON.readTree(tool(
+                        "swarm_run",
+                        Map.of("command", "true", "count", 1, "image", "reused", "sum", "1", "background", true)))
+                .path("job")
+                .asText();
+        tool("swarm_end", Map.of("job", ended));
+        network.await(
+                "the image is removed",
+                () -> network.run("machine", "bob", List.of("image", "remove", "reused"))
+                                .status()
+                        == 0);
+        command("machine", "save", vm, "reused");
+        refusal = rpc("tools/call", Map.of("name", "swarm_retry", "arguments", Map.of("job", ended, "sum", "2")));
+        assertTrue(refusal.toString().contains("shares its own saved images with --image"), refusal.toString());
+        network.run("machine", "bob", List.of("image", "remove", "small")).refused("could not be saved without it");
         tool("machine_release", Map.of("machine", vm));
 
         Map<String, Object> order =

@@ -88,6 +88,7 @@ final class JobViews {
                 .put("state", view.state().name().toLowerCase(Locale.ROOT))
                 .put("since", Instant.ofEpochMilli(order.sinceMillis()).toString())
                 .put("command", order.command())
+                .put("image", order.machine().image())
                 .put("tasks", view.count() - spareTasks)
                 .put("done", job.done())
                 .put("waiting", view.waiting() - spareTasks)
