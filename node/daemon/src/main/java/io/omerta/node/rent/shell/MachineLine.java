@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class MachineLine {
     private static final int IDLE_MAX = 8;
     private static final long LOOK_MILLIS = 200;
+    private static final long TURNED_AWAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     /** Runs a command, and gives its exit code. */
     @FunctionalInterface
@@ -80,12 +82,32 @@ public final class MachineLine {
         try {
             MachineShell shell = free();
             if (shell == null) {
-                shell = MachineShell.open(socket, id, cuts);
+                shell = open(cuts);
                 all.add(shell);
             }
             return shell;
         } finally {
             turn.release();
+        }
+    }
+
+    /** After an outage all logins that were given up arrive together, and the server turns others away until they have ended. */
+    private MachineShell open(Consumer<Runnable> cuts) throws IOException {
+        AtomicBoolean isCut = new AtomicBoolean();
+        cuts.accept(() -> isCut.set(true));
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                return MachineShell.open(socket, id, cuts);
+            } catch (IOException e) {
+                if (!MachineShell.wasTurnedAway(e)
+                        || isCut.get()
+                        || Thread.currentThread().isInterrupted()
+                        || System.nanoTime() - began > TURNED_AWAY_NANOS_MAX) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+            }
         }
     }
 

@@ -104,6 +104,12 @@ public final class MachineShell implements Closeable {
         }
     }
 
+    /** Whether {@link #open} has failed because the server hung up before its greeting. */
+    static boolean wasTurnedAway(IOException failure) {
+        return failure.getCause() instanceof JSchException cause
+                && "connection is closed by foreign host".equals(cause.getMessage());
+    }
+
     /** Through the node to the SSH server of the machine. */
     private static final class Way implements Proxy {
         private final Path socket;
