@@ -27,7 +27,7 @@ Slot = tuple[str, str, str | None]  # "next" or "outcome", the account, and the 
 _SHOWN_MAX = 20
 _TYPES = {
     *("entry", "outcome", "testimony", "admission", "addition", "removal", "key-change", "seal"),
-    *("member-list", "term", "sign-off", "opening", "follow"),
+    *("member-list", "term", "sign-off", "opening", "batch", "follow"),
 }
 
 

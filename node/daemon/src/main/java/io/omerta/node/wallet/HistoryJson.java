@@ -165,6 +165,8 @@ public final class HistoryJson {
                         .put("steward", opening.steward().toHex())
                         .put("term", hex(opening.term()))
                         .set("pinned", ids(opening.pinned()));
+            case Fact.Batch batch ->
+                needing("batch", batch).put("signer", batch.signer().toHex()).set("pinned", ids(batch.pinned()));
             case Fact.Follow follow ->
                 begin("follow", fact)
                         .put("member", follow.member().toHex())

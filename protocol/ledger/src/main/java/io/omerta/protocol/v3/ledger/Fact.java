@@ -351,6 +351,14 @@ public sealed interface Fact {
         }
     }
 
+    /** Carries ids for which a statement has no room. To name it among the offices is to name, and to pin, what it does. */
+    @Added(4)
+    record Batch(Hash id, PeerId signer, List<Hash> pinned, Needs needs) implements OfOffice {
+        public Batch {
+            pinned = List.copyOf(pinned);
+        }
+    }
+
     /**
      * A member accepts a change of steward for good.
      *

@@ -95,7 +95,8 @@ public final class History {
                         follows,
                         fact -> fact.needs().offices(),
                         testimony -> {}),
-                stewards);
+                stewards,
+                facts);
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, offices, stewards, votes);
         stewards.acts().forEach(this::noteIfUnsealed);
@@ -161,16 +162,16 @@ public final class History {
         return !act.isWitnessed() || !terms.has(Rule.WITNESSED_ADMISSIONS) || slots.isDecided(act);
     }
 
-    /** The last acts that count, in the order of their stewards. Those that a member list pins need not have arrived. */
+    /**
+     * The last acts that count, in the order of their stewards. Only those that a member list pins need not have arrived. Otherwise a
+     * steward could pin an admission that it keeps secret until long after its term.
+     */
     public List<Hash> countedHeads() {
+        List<Hash> ofList = offices.first().pinned();
         return Stream.concat(members().pinned().stream(), heads(members().steward()).stream())
+                .filter(head -> facts.get(head) instanceof StewardAct || ofList.contains(head))
                 .distinct()
                 .toList();
-    }
-
-    /** The ends of so many branches of a steward's acts that count: those that began to arrive first. Reads all its acts. */
-    public Collection<Hash> firstHeads(PeerId steward, int branches) {
-        return stewards.firstHeads(steward, branches);
     }
 
     /** A history without statements, for the same owner. */

@@ -241,7 +241,7 @@ public final class Judge {
     /** Whether a term's steward has pinned less than any quorum of sign-offs names. */
     private boolean drops(Term term, Term before, Set<Hash> ids) {
         List<Opening> openings = end.offices().openings(term);
-        Set<Hash> kept = chains(openings.stream().flatMap(opening -> opening.pinned().stream()));
+        Set<Hash> kept = chains(Unpacked.pinned(openings, end::fact));
         return !openings.isEmpty()
                 && !isQuorum(
                         before,
@@ -268,13 +268,13 @@ public final class Judge {
 
     /** The acts behind a sign-off's heads that are among the ids, or seal one of them. */
     private List<Hash> actsOn(Set<Hash> ids, SignOff off) {
-        return chains(Stream.concat(off.needs().offices().stream(), off.needs().money().stream())).stream()
+        return chains(Unpacked.named(off.needs(), end::fact)).stream()
                 .filter(id -> ids.contains(id)
                         || (end.fact(id) instanceof Seal seal && !Collections.disjoint(ids, seal.ids())))
                 .toList();
     }
 
-    private Set<Hash> chains(Stream<Hash> heads) {
+    private Set<Hash> chains(Collection<Hash> heads) {
         Set<Hash> acts = new LinkedHashSet<>();
         heads.forEach(head -> {
             Hash id = head;
@@ -325,15 +325,10 @@ public final class Judge {
      * What honest witnesses owe although everything has spread. Any of it is a fault of the protocol.
      *
      * @param history of an honest node
-     * @param present the honest nodes that are there, follow the same steward and do not wait after a restore
+     * @param honest the honest nodes that are there, follow the same steward and do not wait after a restore
      */
-    public static Optional<String> owed(History history, Collection<PeerId> present) {
+    public static Optional<String> owed(History history, Collection<PeerId> honest) {
         Terms terms = history.offices();
-        // A witness has done its part with its sign-off, even if that names a statement whose last copy is lost.
-        List<PeerId> honest = new ArrayList<>(present);
-        history.roll().terms().signOffsIn(terms.present()).stream()
-                .filter(signed -> !terms.signOffsIn(terms.present()).contains(signed))
-                .forEach(signed -> honest.remove(signed.witness()));
         boolean isOpened = history.members().steward().equals(terms.present().steward());
         for (Map.Entry<Fact, Obstacle> waiting : Obstacle.all(history).entrySet()) {
             Obstacle obstacle = waiting.getValue();

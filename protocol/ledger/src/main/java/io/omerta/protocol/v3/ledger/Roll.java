@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.v3.store.Table;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact.Admission;
@@ -30,9 +31,11 @@ import org.jspecify.annotations.Nullable;
  * The present network key is the one that has replaced all others. None of this needs testimony, or waits for payments.
  */
 public final class Roll {
+    private record Admitted(Set<Hash> overrides, boolean endsGrant) {}
+
     /** What counts about one member, besides the member list. */
     private static final class Standing {
-        final List<Admission> admissions = new ArrayList<>(1);
+        final List<Admitted> admissions = new ArrayList<>(1);
 
         /** Whether each is an expulsion. */
         final Map<Hash, Boolean> removals = new LinkedHashMap<>(0);
@@ -42,6 +45,7 @@ public final class Roll {
     private final Follows follows;
     private final Terms terms;
     private final Stewards stewards;
+    private final Table<Hash, Fact> facts;
     private final Map<Hash, StewardAct> acts = new LinkedHashMap<>();
     private final Map<PeerId, Standing> standings = new LinkedHashMap<>();
     private final Set<String> keyIds = new LinkedHashSet<>();
@@ -50,7 +54,8 @@ public final class Roll {
     private long grantMicros;
     private long changes;
 
-    Roll(LedgerTerms rules, Follows follows, Terms terms, Stewards stewards) {
+    Roll(LedgerTerms rules, Follows follows, Terms terms, Stewards stewards, Table<Hash, Fact> facts) {
+        this.facts = facts;
         this.follows = follows;
         this.rules = rules;
         this.terms = terms;
@@ -100,7 +105,7 @@ public final class Roll {
                 || standing.admissions.stream().anyMatch(admission -> overrides(admission, standing));
     }
 
-    private boolean overrides(Admission admission, Standing standing) {
+    private boolean overrides(Admitted admission, Standing standing) {
         return rules.has(Rule.REMOVAL_WINS)
                 ? admission.overrides().containsAll(standing.removals.keySet())
                 : !Collections.disjoint(admission.overrides(), standing.removals.keySet());
@@ -237,7 +242,8 @@ public final class Roll {
         }
         changes++;
         if (act instanceof Admission admission) {
-            standingOf(admission.member()).admissions.add(admission);
+            Set<Hash> overrides = Unpacked.named(new Fact.Needs(admission.overrides(), List.of()), facts::get);
+            standingOf(admission.member()).admissions.add(new Admitted(overrides, admission.endsGrant()));
             grantMicros = Math.max(grantMicros, admission.grantMicros());
         } else if (act instanceof Removal removal) {
             standingOf(removal.member()).removals.put(removal.id(), removal.isExpulsion());

@@ -137,18 +137,6 @@ final class Stewards {
         return List.copyOf(heads.ids);
     }
 
-    Set<Hash> firstHeads(PeerId steward, int branches) {
-        List<StewardAct> newestFirst = new ArrayList<>();
-        forEachOf(steward, newestFirst::add);
-        Set<Hash> ends = new LinkedHashSet<>();
-        for (StewardAct act : newestFirst.reversed()) {
-            if (seniority(act.id()) != null && (ends.remove(act.previous()) || ends.size() < branches)) {
-                ends.add(act.id());
-            }
-        }
-        return ends;
-    }
-
     /** Returns the acts whose seniority has changed. */
     List<Hash> add(StewardAct whole) {
         StewardAct act =

@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.v3.ledger.Fact.Batch;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -132,6 +133,11 @@ public final class Terms {
         return members;
     }
 
+    /** Those of the first term. */
+    Members first() {
+        return roster != null && roster.isOfLedger() ? roster.members() : follows.assumed();
+    }
+
     /** The terms on the path that have changed the steward, the oldest first. */
     public List<Term> handovers() {
         return IntStream.range(1, path.size())
@@ -197,6 +203,7 @@ public final class Terms {
                         : isOnPath(opening.term())
                                 && isOfSteward(opening)
                                 && openings.of(opening.term()).isEmpty();
+            case Batch batch -> present().witnesses().contains(batch.signer());
             case Follow _ -> false;
         };
     }
@@ -252,6 +259,7 @@ public final class Terms {
                 }
             }
             case Follow follow -> isStale |= follows.isOwn(follow);
+            case Batch _ -> {}
         }
     }
 
@@ -333,13 +341,11 @@ public final class Terms {
 
     /** A former steward's acts count until its successor has pinned them. */
     private Members inOffice() {
-        Members first = roster != null && roster.isOfLedger() ? roster.members() : follows.assumed();
+        Members first = first();
         for (Term handover : handovers().reversed()) {
             List<Opening> opened = openings(handover);
             if (!opened.isEmpty()) {
-                List<Hash> pinned = opened.stream()
-                        .flatMap(opening -> opening.pinned().stream())
-                        .toList();
+                List<Hash> pinned = Unpacked.pinned(opened, facts::get);
                 return new Members(handover.steward(), present().witnesses(), first.grantMicros(), pinned);
             }
         }

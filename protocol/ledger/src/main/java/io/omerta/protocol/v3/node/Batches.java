@@ -5,7 +5,7 @@ import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits ids among as few testimonies or seals as can hold them. */
+/** Splits ids among as few statements as can hold them. */
 final class Batches {
     private Batches() {}
 

@@ -1,36 +1,68 @@
 package io.omerta.protocol.v3.node;
 
-import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Needs;
 import io.omerta.protocol.v3.ledger.Fact.Opening;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Terms;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * What a statement of office names, so that nobody counts it without all that its signer knew. A steward chooses how many heads, openings
- * and keys there are, so only so many are named. Otherwise it could leave no room for the statements that replace it.
+ * and removals there are, so what does not fit is published first, in batches.
  */
 final class Known {
-    /** An honest steward adds two, and up to two more with each restore. */
-    private static final int HEADS_MAX = 400;
+    /** Leaves room for a sign-off's ids. */
+    private static final int NAMED_MAX = 400;
 
-    /** Leaves room for later stewards. */
-    private static final int HEADS_KEPT = 320;
-
-    private static final int BRANCHES_KEPT = 16;
     private static final int KEYS_MAX = 64;
-    private static final int OPENINGS_MAX = 16;
 
-    private Known() {}
+    private final Author author;
+    private final History history;
+
+    Known(Author author, History history) {
+        this.author = author;
+        this.history = history;
+    }
+
+    /** Of a term or sign-off. */
+    Needs needs(Consumer<Statement> publish) {
+        return fit(all(), publish);
+    }
+
+    /** Pins all that counts. */
+    Statement opening(Term term, Consumer<Statement> publish) {
+        List<Hash> pinned = history.countedHeads();
+        Needs needs = all();
+        return pinned.size() + size(needs) <= NAMED_MAX
+                ? author.opening(term.id(), pinned, needs)
+                : author.opening(term.id(), List.of(), pack(pinned, needs, publish));
+    }
+
+    /** Of an act: the removals that it overrides, and what has put the steward in office, so that it reaches a newcomer after that. */
+    List<Hash> offices(List<Hash> removals, Consumer<Statement> publish) {
+        List<Term> handovers = history.offices().handovers();
+        List<Hash> offices = new ArrayList<>(removals);
+        if (!handovers.isEmpty()) {
+            history.offices().openings(handovers.getLast()).forEach(opening -> offices.add(opening.id()));
+        }
+        return fit(new Needs(offices, List.of()), publish).offices();
+    }
+
+    /** The keys that a new one replaces. The steward's node changes the key again until none is left. */
+    List<String> keys() {
+        return history.roll().newestKeyIds().stream().limit(KEYS_MAX).toList();
+    }
 
     /** The sign-offs of the present term, the last openings, and the last acts that count. The term itself names the earlier ones. */
-    static Fact.Needs needs(History history) {
+    private Needs all() {
         Terms terms = history.offices();
         List<Hash> offices = new ArrayList<>();
         // While the present steward has not opened its term, an earlier opening says whose acts count.
@@ -38,50 +70,35 @@ final class Known {
                 .map(terms::openings)
                 .filter(openings -> !openings.isEmpty())
                 .findFirst()
-                .ifPresent(openings -> offices.addAll(ids(openings)));
+                .ifPresent(openings -> openings.stream().map(Opening::id).forEach(offices::add));
         terms.signOffsFor(terms.present().id()).forEach(signed -> offices.add(signed.signOff()));
         List<Hash> money = new ArrayList<>();
-        for (Hash head : heads(history)) {
+        for (Hash head : history.countedHeads()) {
             if (history.fact(head) instanceof StewardAct act) {
                 (act.isWitnessed() ? offices : money).add(head);
             }
         }
-        return new Fact.Needs(offices, money);
+        return new Needs(offices, money);
     }
 
-    /** What has put the present steward in office. Its acts name that, so that they reach a newcomer after it. */
-    static List<Hash> openings(History history) {
-        List<Term> handovers = history.offices().handovers();
-        return handovers.isEmpty() ? List.of() : ids(history.offices().openings(handovers.getLast()));
+    private static int size(Needs needs) {
+        return needs.offices().size() + needs.money().size();
     }
 
-    private static List<Hash> ids(List<Opening> openings) {
-        return openings.stream().limit(OPENINGS_MAX).map(Opening::id).toList();
+    private Needs fit(Needs needs, Consumer<Statement> publish) {
+        return size(needs) <= NAMED_MAX ? needs : pack(List.of(), needs, publish);
     }
 
-    /**
-     * The last acts that count, in the order of their stewards. Of too many it keeps each steward's branches that arrived first. At a node
-     * that was away, those can be a thief's.
-     */
-    static List<Hash> heads(History history) {
-        List<Hash> all = history.countedHeads();
-        if (all.size() <= HEADS_MAX) {
-            return all;
-        }
-        Terms terms = history.offices();
-        Stream<PeerId> ofList = Stream.ofNullable(terms.roster())
-                .flatMap(list -> list.members().pinned().stream())
-                .flatMap(head ->
-                        history.fact(head) instanceof StewardAct act ? Stream.of(act.steward()) : Stream.empty());
-        return Stream.concat(ofList, terms.path().stream().map(Term::steward))
-                .distinct()
-                .flatMap(steward -> history.firstHeads(steward, BRANCHES_KEPT).stream())
-                .limit(HEADS_KEPT)
+    private Needs pack(List<Hash> pinned, Needs needs, Consumer<Statement> publish) {
+        List<Statement> batches = Stream.of(
+                        Batches.of(pinned).stream().map(ids -> author.batch(ids, Needs.NONE)),
+                        Batches.of(needs.offices()).stream()
+                                .map(ids -> author.batch(List.of(), new Needs(ids, List.of()))),
+                        Batches.of(needs.money()).stream()
+                                .map(ids -> author.batch(List.of(), new Needs(List.of(), ids))))
+                .flatMap(part -> part)
                 .toList();
-    }
-
-    /** The keys that a new one replaces. The steward's node changes the key again until none is left. */
-    static List<String> keys(History history) {
-        return history.roll().newestKeyIds().stream().limit(KEYS_MAX).toList();
+        batches.stream().filter(batch -> history.fact(batch.id()) == null).forEach(publish);
+        return fit(new Needs(batches.stream().map(Statement::id).toList(), List.of()), publish);
     }
 }

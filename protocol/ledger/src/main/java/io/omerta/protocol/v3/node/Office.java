@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.function.Consumer;
 import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.crypto.Hasher;
@@ -28,6 +29,7 @@ public final class Office {
     private final Author author;
     private final Hasher hasher;
     private final History history;
+    private final Known known;
     private final Steward steward;
     private final Follower follower;
     private final WitnessChoice witnessChoice;
@@ -48,6 +50,7 @@ public final class Office {
         this.author = author;
         this.hasher = hasher;
         this.history = history;
+        this.known = new Known(author, history);
         this.steward = steward;
         this.follower = follower;
         this.witnessChoice = witnessChoice;
@@ -103,12 +106,8 @@ public final class Office {
     public Hash appoint(List<PeerId> witnesses, String keyId, boolean isForced, long nowMillis) {
         PeerId former = history.offices().present().steward();
         List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
-        // Without a follow, a handover whose money is lost would stay ahead in the roll.
-        boolean changesSteward = !expelled.isEmpty() || lags();
-        Hash term = signTerm(witnesses, isForced, new Fact.NewKey(keyId, Known.keys(history)), expelled, nowMillis);
-        if (changesSteward) {
-            publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
-        }
+        Hash term = signTerm(witnesses, isForced, new Fact.NewKey(keyId, known.keys()), expelled, nowMillis);
+        publish.accept(author.follow(term, nextChoiceMillis(nowMillis)), nowMillis);
         wake.accept(nowMillis);
         return term;
     }
@@ -124,8 +123,7 @@ public final class Office {
         require(actRefusal());
         for (PeerId member : members) {
             restore.keep(member);
-            List<Hash> named = Stream.concat(history.roll().removals(member).stream(), Known.openings(history).stream())
-                    .toList();
+            List<Hash> named = known.offices(history.roll().removals(member), publishAt(nowMillis));
             publish.accept(author.admission(steward.actsHead(), member, grantMicros, named), nowMillis);
         }
         wake.accept(nowMillis);
@@ -139,12 +137,11 @@ public final class Office {
         }
         for (PeerId member : members) {
             restore.keep(member);
-            publish.accept(
-                    author.removal(steward.actsHead(), member, isExpulsion, nowMillis, Known.openings(history)),
-                    nowMillis);
+            List<Hash> named = known.offices(List.of(), publishAt(nowMillis));
+            publish.accept(author.removal(steward.actsHead(), member, isExpulsion, nowMillis, named), nowMillis);
         }
         if (isExpulsion) {
-            publish.accept(steward.keyChange(nowMillis), nowMillis);
+            steward.changeKey(publishAt(nowMillis), nowMillis);
         }
         wake.accept(nowMillis);
     }
@@ -161,7 +158,7 @@ public final class Office {
             throw new IllegalArgumentException("an addition is 0 to 2^60 micro-credits");
         }
         require(actRefusal());
-        Statement addition = author.addition(steward.actsHead(), member, totalMicros, Known.openings(history));
+        Statement addition = author.addition(steward.actsHead(), member, totalMicros, known.offices(List.of(), publishAt(nowMillis)));
         publish.accept(addition, nowMillis);
         wake.accept(nowMillis);
         return addition.id();
@@ -197,9 +194,9 @@ public final class Office {
         }
         require(termRefusal(isForced));
         wake.accept(nowMillis);
-        steward.sealAhead(seal -> publish.accept(seal, nowMillis), nowMillis);
+        steward.sealAhead(publishAt(nowMillis), nowMillis);
         Statement term =
-                author.term(history.offices().present().id(), witnesses, isForced, key, expelled, Known.needs(history));
+                author.term(history.offices().present().id(), witnesses, isForced, key, expelled, known.needs(publishAt(nowMillis)));
         if (history.fact(term.id()) == null) {
             publish.accept(term, nowMillis);
         }
@@ -207,6 +204,10 @@ public final class Office {
             restore.end();
         }
         return term.id();
+    }
+
+    private Consumer<Statement> publishAt(long nowMillis) {
+        return statement -> publish.accept(statement, nowMillis);
     }
 
     private static void require(Optional<String> refusal) {
@@ -254,9 +255,9 @@ public final class Office {
 
     /** Whether the ledgers go by an older term than the roll, for lack of payments or seals that the newer one names. */
     public boolean lags() {
-        Terms known = history.roll().terms();
-        return !known.present().id().equals(history.offices().present().id())
-                || !known.members().equals(history.members());
+        Terms ahead = history.roll().terms();
+        return !ahead.present().id().equals(history.offices().present().id())
+                || !ahead.members().equals(history.members());
     }
 
     /** Whether the present term names this node as the steward. */

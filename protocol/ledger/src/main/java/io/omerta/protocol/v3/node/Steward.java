@@ -39,6 +39,7 @@ final class Steward implements Duty {
 
     private final Author author;
     private final History history;
+    private final Known known;
     private final Archive archive;
     private final Restore restore;
     private final Map<String, Long> times;
@@ -50,6 +51,7 @@ final class Steward implements Duty {
     Steward(Author author, Store store, History history, Archive archive, Restore restore) {
         this.author = author;
         this.history = history;
+        this.known = new Known(author, history);
         this.archive = archive;
         this.restore = restore;
         this.times = store.summary("steward.times", Codec.TEXT, Codec.LONG);
@@ -72,8 +74,8 @@ final class Steward implements Duty {
         return heads(true).stream().reduce((lower, higher) -> higher).orElse(null);
     }
 
-    Statement keyChange(long nowMillis) {
-        return author.keyChange(actsHead(), Known.keys(history), nowMillis, Known.openings(history));
+    void changeKey(Consumer<Statement> publish, long nowMillis) {
+        publish.accept(author.keyChange(actsHead(), known.keys(), nowMillis, known.offices(List.of(), publish)));
     }
 
     /** The next witnesses would have to decide again what is not sealed. */
@@ -127,12 +129,12 @@ final class Steward implements Duty {
 
     private void keepOffice(Consumer<Statement> publish, long nowMillis) {
         List<Term> handovers = history.offices().handovers();
-        if (!handovers.isEmpty() && Known.openings(history).isEmpty()) {
-            publish.accept(author.opening(handovers.getLast().id(), Known.heads(history), Known.needs(history)));
+        if (!handovers.isEmpty() && history.offices().openings(handovers.getLast()).isEmpty()) {
+            publish.accept(known.opening(handovers.getLast(), publish));
         }
         while (history.roll().newestKeyIds().size() > 1
                 && history.roll().terms().members().steward().equals(author.id())) {
-            publish.accept(keyChange(nowMillis));
+            changeKey(publish, nowMillis);
         }
     }
 

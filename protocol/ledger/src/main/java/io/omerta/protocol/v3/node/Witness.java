@@ -148,7 +148,7 @@ final class Witness implements Duty {
                 .filter(this::hasTestified)
                 .map(Fact::id)
                 .toList();
-        Fact.Needs needs = Known.needs(history);
+        Fact.Needs needs = new Known(author, history).needs(publish);
         // Half of a statement is left for what it needs.
         List<List<Hash>> batches = ids.isEmpty() ? List.of(ids) : Batches.of(ids, Reader.IDS_MAX / 2);
         List<Hash> before = List.of();
@@ -163,10 +163,10 @@ final class Witness implements Duty {
         restore.end();
     }
 
-    /** By the roll, since after a restore its own sign-off may come back before what that names. */
+    /** One that has come back after a restore without what it names counts nowhere, so the witness still owes one. */
     private boolean hasSignedOff() {
         for (Terms.Signed signed :
-                history.roll().terms().signOffsIn(history.offices().present())) {
+                history.offices().signOffsIn(history.offices().present())) {
             if (signed.witness().equals(author.id())) {
                 return true;
             }

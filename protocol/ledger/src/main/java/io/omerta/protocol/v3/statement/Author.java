@@ -151,6 +151,10 @@ public final class Author {
                 Kind.OPENING, term, ValueList.of(pinned), ValueList.of(needs.offices()), ValueList.of(needs.money()));
     }
 
+    public Statement batch(List<Hash> pinned, Fact.Needs needs) {
+        return sign(Kind.BATCH, ValueList.of(pinned), ValueList.of(needs.offices()), ValueList.of(needs.money()));
+    }
+
     public Statement follow(Hash term, long chosenMillis) {
         return sign(Kind.FOLLOW, term, new Value.Timestamp(chosenMillis));
     }

@@ -105,7 +105,8 @@ public enum Kind {
             new ListOf(HASH),
             new ListOf(HASH),
             new ListOf(HASH))),
-    FOLLOW(signed("Follow", List.of("term", "chosen"), HASH, TIMESTAMP));
+    FOLLOW(signed("Follow", List.of("term", "chosen"), HASH, TIMESTAMP)),
+    BATCH(signed("Batch", List.of("pinned", "offices", "money"), new ListOf(HASH), new ListOf(HASH), new ListOf(HASH)));
 
     @SuppressWarnings("ImmutableEnumChecker") // a form never changes
     private final List<StructOf> forms;

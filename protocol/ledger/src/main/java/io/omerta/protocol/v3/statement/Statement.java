@@ -82,7 +82,7 @@ public final class Statement {
             case REPEAT -> List.of(hash("entry"));
             case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
             case SEAL -> ids();
-            case ADMISSION, ADDITION, REMOVAL, KEY_CHANGE -> all("offices", Hash.class);
+            case ADMISSION, ADDITION, REMOVAL, KEY_CHANGE, BATCH -> all("offices", Hash.class);
             case TERM, SIGN_OFF, OPENING ->
                 Stream.concat(Stream.of(hash("term")), all("offices", Hash.class).stream())
                         .toList();
@@ -230,6 +230,7 @@ public final class Statement {
                                 needs())
                         : null;
             case OPENING -> new Opening(id, signer(), hash("term"), all("pinned", Hash.class), needs());
+            case BATCH -> new Fact.Batch(id, signer(), all("pinned", Hash.class), needs());
             case FOLLOW -> new Follow(id, signer(), hash("term"), ((Value.Timestamp) field("chosen")).millis());
             case ADDITION ->
                 terms().base() == null

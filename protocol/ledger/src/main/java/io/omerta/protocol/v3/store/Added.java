@@ -6,9 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record's component, or a case of a sealed interface, that release 0.5 did not have. A store converts that release's rows when it
- * first opens their table, and gives such a component null, false or an empty list.
+ * Marks a record's component, or a case of a sealed interface, that earlier stores did not have. A store converts their rows when it first
+ * opens their table, and gives such a component null, false or an empty list.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})
-public @interface Added {}
+public @interface Added {
+    /** The first version of the history that has it. Release 0.5 has the one before the default. */
+    int value() default 3;
+}

@@ -38,8 +38,10 @@ final class DerivedCodec<T> implements Codec<T> {
 
     @Override
     public List<Codec<T>> earlier() {
-        Codec<T> earlier = new DerivedCodec<>(type, isList, () -> Forms.EARLIER);
-        return earlier.shape().equals(shape()) ? List.of() : List.of(earlier);
+        return Forms.EARLIER.stream()
+                .<Codec<T>>map(version -> new DerivedCodec<>(type, isList, () -> version))
+                .filter(earlier -> !earlier.shape().equals(shape()))
+                .toList();
     }
 
     @Override

@@ -50,10 +50,10 @@ final class Forms {
             (bytes, out) -> writeBytes(bytes.toByteArray(), out),
             in -> ByteString.ofOwned(take(in, in.getInt())));
 
-    static final Forms TODAY = new Forms(true);
+    static final Forms TODAY = new Forms(4);
 
-    /** Of release 0.5: without what is {@link Added}. */
-    static final Forms EARLIER = new Forms(false);
+    /** Without what was {@link Added} since, the oldest first. */
+    static final List<Forms> EARLIER = List.of(new Forms(2), new Forms(3));
 
     private final ClassValue<Layout> layouts = new ClassValue<>() {
         @Override
@@ -62,14 +62,15 @@ final class Forms {
         }
     };
 
-    private final boolean hasAdded;
+    private final int version;
 
-    private Forms(boolean hasAdded) {
-        this.hasAdded = hasAdded;
+    private Forms(int version) {
+        this.version = version;
     }
 
     private boolean has(AnnotatedElement part) {
-        return hasAdded || !part.isAnnotationPresent(Added.class);
+        Added added = part.getAnnotation(Added.class);
+        return added == null || added.value() <= version;
     }
 
     Form of(Type declared) {

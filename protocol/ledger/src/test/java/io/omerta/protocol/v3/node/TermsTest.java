@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import static org.junit.jupiter.api.Assertions.fail;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -195,7 +196,8 @@ class TermsTest {
         club.meet(steward, club.get(4));
 
         assertEquals(club.get(4).id, steward.term().steward());
-        assertTrue(Known.needs(steward.history()).offices().contains(opening));
+        Known known = new Known(steward.identity.author, steward.history());
+        assertTrue(known.needs(batch -> fail()).offices().contains(opening));
     }
 
     @Test
@@ -315,20 +317,129 @@ class TermsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 4})
-    void aHandoverWhoseSignOffsNameWhatIsLostEndsWithAnybodysForcedAppointment(int applicant) {
-        Statement handover = steward.identity.author.term(
-                steward.term().id(), ids(1, 0, 2, 3), false, null, List.of(), Fact.Needs.NONE);
-        List<Statement> all = new ArrayList<>(List.of(handover));
-        for (int witness = 0; witness < 4; witness++) {
-            all.add(club.get(witness)
-                    .identity
-                    .author
-                    .signOff(handover.id(), List.of(Hash.ofWords(9, 9, 9, 9)), true, Fact.Needs.NONE));
+    @ValueSource(booleans = {false, true})
+    void anHeirThatGetsAThiefsForksFirstCancelsNothingThatWasFirm(boolean areSeals) {
+        Member heir = club.get(4);
+        gather(0, 1, 2, 3, 6);
+        List<Hash> payments = Stream.generate(() -> Clubs.funded(club, true))
+                .limit(40)
+                .map(late -> payee.submit(late.author.payment(null, payee.id, 60, club.now()))
+                        .id())
+                .toList();
+        club.run(2 * Millis.DAY);
+        List<Judge.Decision> decisions = Judge.decisions(payee.history());
+        gather();
+
+        Author thief = steward.identity.author;
+        List<Statement> forks = IntStream.range(0, Reader.IDS_MAX + 100)
+                .mapToObj(i -> areSeals
+                        ? thief.firstAdmission(null, payee.id, i)
+                        : thief.removal(null, club.get(5).id, false, i, List.of()))
+                .toList();
+        Stream.of(1, 2, 3, 4).forEach(index -> club.get(index).tell(steward.id, forks));
+        Hash term = heir.appoint(ids(4, 1, 2, 3), false);
+        Stream.of(1, 2, 3, 6).forEach(index -> club.get(index).follow(term));
+        gather(1, 2, 3, 4, 6);
+
+        assertEquals(heir.id, payee.history().members().steward());
+        assertEquals(List.of(), payee.history().roll().cancelled());
+        payments.forEach(payment -> assertEquals(60, payee.firm().paidMicros(payment)));
+        assertEquals(Map.of(), new Judge(payee.history()).overturned(decisions));
+        assertTrue(forks.stream()
+                .allMatch(fork ->
+                        payee.history().counts((Fact.StewardAct) requireNonNull(payee.history().fact(fork.id())))));
+    }
+
+    @Test
+    void theJudgeReadsTheBatchesOfSignOffsAndOpenings() {
+        Identity successor = Clubs.funded(club, true);
+        List<Statement> forks = IntStream.range(0, 500)
+                .mapToObj(i -> steward.identity.author.removal(null, payee.id, false, i, List.of()))
+                .toList();
+        club.get(1).tell(steward.id, forks);
+        club.run(Millis.MINUTE);
+        List<Judge.Decision> decisions = Judge.decisions(steward.history());
+        Hash term = steward.propose(List.of(successor.id), false);
+        club.run(Millis.MINUTE);
+
+        Hash omitted = forks.getLast().id();
+        List<Hash> kept = new ArrayList<>(steward.history().countedHeads());
+        kept.remove(omitted);
+        Hash batch = steward.submit(successor.author.batch(kept, Fact.Needs.NONE)).id();
+        steward.submit(successor.author.opening(term, List.of(), new Fact.Needs(List.of(batch), List.of())));
+
+        assertEquals(Map.of(omitted, Judge.Cause.STEWARD), new Judge(steward.history()).overturned(decisions));
+    }
+
+    @Test
+    void aMemberThatAThiefHasRemovedAnyNumberOfTimesCanBeAdmittedAgain() {
+        List<Statement> removals = new ArrayList<>();
+        for (int i = 0; i < 2 * Reader.IDS_MAX; i++) {
+            Hash previous = i == 0 ? null : removals.getLast().id();
+            removals.add(steward.identity.author.removal(previous, payee.id, true, i, List.of()));
         }
+        gather(1, 2, 3, 4);
+        Member heir = club.get(4);
+        heir.tell(steward.id, removals);
+        club.run(Millis.MINUTE);
+        appoint(heir, ids(4, 1, 2, 3), false);
+        assertFalse(club.get(1).history().roll().isListed(payee.id));
+
+        heir.admit(payee.id);
+        club.run(Millis.MINUTE);
+
+        assertTrue(club.get(1).history().roll().isListed(payee.id));
+        assertEquals(ids(0), club.get(1).history().roll().expelled());
+    }
+
+    @Test
+    void aStewardCannotPinAnAdmissionThatItShowsOnlyAfterItsTerm() {
+        Author thief = club.get(1).identity.author;
+        Hash term = steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Millis.MINUTE);
+        PeerId accomplice = club.identity().id;
+        Statement secret = thief.admission(null, accomplice, Club.GRANT, List.of());
+        steward.submit(thief.opening(term, List.of(secret.id()), Fact.Needs.NONE));
+        gather(0, 2, 3, 4);
+        appoint(club.get(4), ids(4, 0, 2, 3), false);
+
+        steward.submit(secret);
+        club.run(Club.HOUR);
+
+        assertFalse(steward.history().roll().isListed(accomplice));
+        assertEquals(0, steward.ledger().balanceMicros(accomplice));
+    }
+
+    /** Each witness gets a handover back, with sign-offs that a restore has made them forget. */
+    private Hash remindOfHandover(List<Hash> money, List<Hash> testified) {
+        Statement handover = steward.identity.author.term(
+                steward.term().id(), ids(1, 0, 2, 3), false, null, List.of(), new Fact.Needs(List.of(), money));
+        List<Statement> all = new ArrayList<>();
+        for (int witness = 0; witness < 4; witness++) {
+            all.add(club.get(witness).identity.author.signOff(handover.id(), testified, true, Fact.Needs.NONE));
+        }
+        all.add(handover);
         gather();
         club.members.forEach(member -> member.tell(steward.id, all));
         gather(0, 1, 2, 3, 4, 5, 6);
+        return handover.id();
+    }
+
+    @Test
+    void witnessesWhoseSignOffsNameWhatIsLostSignOffAgain() {
+        Hash handover = remindOfHandover(List.of(), List.of(Hash.ofWords(9, 9, 9, 9)));
+        Hash payment = club.get(5).pay(payee, 1);
+        club.run(Club.HOUR);
+
+        assertEquals(handover, payee.term().id());
+        assertFalse(payee.office().lags());
+        assertTrue(payee.firm().counts(payment));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4})
+    void aHandoverThatNamesWhatIsLostEndsWithAnybodysForcedAppointment(int applicant) {
+        remindOfHandover(List.of(Hash.ofWords(9, 9, 9, 9)), List.of());
         assertTrue(payee.office().lags());
 
         appoint(club.get(applicant), ids(applicant), true);

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The resources were written by release 0.5. */
+/** The resources were written by release 0.5, and by version 3 of the history. */
 class EarlierShapesTest {
     private record Codecs(Codec<?> keys, Codec<?> rows) {}
 
@@ -83,6 +83,21 @@ class EarlierShapesTest {
             }
         }
         assertEquals(List.of("steward.splits"), gone);
+    }
+
+    @Test
+    void rowsFromBeforeBatchesKeepTheirKinds() throws IOException {
+        Hash id = Hash.ofWords(1, 2, 3, 4);
+        PeerId peer = PeerId.of(new byte[PeerId.BYTES]);
+        List<String> written = resource("facts-version-3.txt").lines().toList();
+
+        assertEquals(written.getFirst(), Codec.of(Fact.class).earlier().get(1).shape());
+        assertEquals(
+                List.of(
+                        new Fact.Follow(id, peer, id, 7),
+                        new Fact.Opening(id, peer, id, List.of(id), Fact.Needs.NONE),
+                        new Payment(id, peer, null, peer, 7, id)),
+                Codec.listOf(Fact.class).earlier().get(1).decode(HexFormat.of().parseHex(written.getLast())));
     }
 
     @Test

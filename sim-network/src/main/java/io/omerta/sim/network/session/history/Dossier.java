@@ -245,17 +245,6 @@ public final class Dossier {
         List<PeerId> able = honest.filter(peer -> !ledger.apply(peer).office().isRestoring()
                         && ledger.apply(peer).history().members().equals(history.members()))
                 .toList();
-        // The judge takes what a sign-off lacks for lost, which it is not if another node has it.
-        Term present = history.offices().present();
-        int signOffs = history.offices().signOffsIn(present).size();
-        return able.stream()
-                        .anyMatch(peer -> ledger.apply(peer)
-                                        .history()
-                                        .offices()
-                                        .signOffsIn(present)
-                                        .size()
-                                > signOffs)
-                ? Optional.of("a sign-off counts at some honest nodes only")
-                : Judge.owed(history, able);
+        return Judge.owed(history, able);
     }
 }
