@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * commits have certainly reached the disk.
  */
 public final class DiskStore implements Store, AutoCloseable {
-    /** Format 2 adds the sum of the income that is not firm, and 3 the terms of office. An earlier program would let them go stale. */
-    static final long FORMAT = 3;
+    /** Format 2 adds the sum of the income that is not firm, 3 the terms of office, and 4 batches. An earlier program would let them go stale. */
+    static final long FORMAT = 4;
 
     private static final String FOLDER = "history";
     static final String MARK = "journal.history";

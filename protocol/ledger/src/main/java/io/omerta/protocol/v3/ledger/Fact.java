@@ -335,7 +335,7 @@ public sealed interface Fact {
      *
      * @param successor the term that may begin
      * @param ids all that the witness has testified for and is unsealed
-     * @param isWhole false for a batch of the ids, which the last one needs
+     * @param isWhole false for a part of the ids, which the last one needs
      */
     record SignOff(Hash id, PeerId witness, Hash successor, List<Hash> ids, boolean isWhole, Needs needs)
             implements OfOffice {

@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.ledger;
 
-import io.omerta.protocol.v3.store.Table;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact.Admission;
@@ -10,6 +9,7 @@ import io.omerta.protocol.v3.ledger.Fact.Removal;
 import io.omerta.protocol.v3.ledger.Fact.Roster;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Term;
+import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.omerta.protocol.v3.ledger;
 
-import io.omerta.protocol.v3.ledger.Fact.Batch;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.omerta.protocol.v3.ledger.Fact.Batch;
 import io.omerta.protocol.v3.ledger.Fact.Follow;
 import io.omerta.protocol.v3.ledger.Fact.OfOffice;
 import io.omerta.protocol.v3.ledger.Fact.Opening;

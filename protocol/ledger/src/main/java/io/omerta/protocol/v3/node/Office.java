@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import java.util.function.Consumer;
 import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.crypto.Hasher;
@@ -19,9 +18,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an owner orders of a node about members and offices, and what holds it up. Commands are inputs of the {@link LedgerNode}. */
@@ -158,7 +157,8 @@ public final class Office {
             throw new IllegalArgumentException("an addition is 0 to 2^60 micro-credits");
         }
         require(actRefusal());
-        Statement addition = author.addition(steward.actsHead(), member, totalMicros, known.offices(List.of(), publishAt(nowMillis)));
+        Statement addition = author.addition(
+                steward.actsHead(), member, totalMicros, known.offices(List.of(), publishAt(nowMillis)));
         publish.accept(addition, nowMillis);
         wake.accept(nowMillis);
         return addition.id();
@@ -195,8 +195,13 @@ public final class Office {
         require(termRefusal(isForced));
         wake.accept(nowMillis);
         steward.sealAhead(publishAt(nowMillis), nowMillis);
-        Statement term =
-                author.term(history.offices().present().id(), witnesses, isForced, key, expelled, known.needs(publishAt(nowMillis)));
+        Statement term = author.term(
+                history.offices().present().id(),
+                witnesses,
+                isForced,
+                key,
+                expelled,
+                known.needs(publishAt(nowMillis)));
         if (history.fact(term.id()) == null) {
             publish.accept(term, nowMillis);
         }

@@ -129,7 +129,8 @@ final class Steward implements Duty {
 
     private void keepOffice(Consumer<Statement> publish, long nowMillis) {
         List<Term> handovers = history.offices().handovers();
-        if (!handovers.isEmpty() && history.offices().openings(handovers.getLast()).isEmpty()) {
+        if (!handovers.isEmpty()
+                && history.offices().openings(handovers.getLast()).isEmpty()) {
             publish.accept(known.opening(handovers.getLast(), publish));
         }
         while (history.roll().newestKeyIds().size() > 1

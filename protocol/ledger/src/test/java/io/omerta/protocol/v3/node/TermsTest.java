@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import static org.junit.jupiter.api.Assertions.fail;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.Choice;
@@ -346,8 +346,8 @@ class TermsTest {
         payments.forEach(payment -> assertEquals(60, payee.firm().paidMicros(payment)));
         assertEquals(Map.of(), new Judge(payee.history()).overturned(decisions));
         assertTrue(forks.stream()
-                .allMatch(fork ->
-                        payee.history().counts((Fact.StewardAct) requireNonNull(payee.history().fact(fork.id())))));
+                .allMatch(fork -> payee.history()
+                        .counts((Fact.StewardAct) requireNonNull(payee.history().fact(fork.id())))));
     }
 
     @Test
@@ -365,7 +365,8 @@ class TermsTest {
         Hash omitted = forks.getLast().id();
         List<Hash> kept = new ArrayList<>(steward.history().countedHeads());
         kept.remove(omitted);
-        Hash batch = steward.submit(successor.author.batch(kept, Fact.Needs.NONE)).id();
+        Hash batch =
+                steward.submit(successor.author.batch(kept, Fact.Needs.NONE)).id();
         steward.submit(successor.author.opening(term, List.of(), new Fact.Needs(List.of(batch), List.of())));
 
         assertEquals(Map.of(omitted, Judge.Cause.STEWARD), new Judge(steward.history()).overturned(decisions));
