@@ -182,6 +182,30 @@ class TermsTest {
     }
 
     @Test
+    void laterWitnessesThatDecideAgainstAnEarlierQuorumAreTheCause() {
+        Identity cheat = Clubs.funded(club, true);
+        List<Identity> liars = Stream.generate(club::identity).limit(3).toList();
+        steward.run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
+        Hash payment =
+                payee.submit(cheat.author.payment(null, payee.id, 90, club.now())).id();
+        club.run(Club.HOUR);
+        List<Judge.Decision> decisions = Judge.decisions(payee.history());
+        gather(1, 2, 3, 6);
+        List<PeerId> next = Stream.concat(Stream.of(steward.id), liars.stream().map(liar -> liar.id))
+                .toList();
+        Hash term = payee.submit(steward.identity.author.term(
+                        steward.term().id(), next, false, null, List.of(), Fact.Needs.NONE))
+                .id();
+        club.run(Millis.MINUTE);
+
+        Hash rival =
+                payee.submit(cheat.author.payment(null, cheat.id, 90, club.now())).id();
+        liars.forEach(liar -> payee.submit(liar.author.testimony(term, List.of(rival))));
+
+        assertEquals(Map.of(payment, Judge.Cause.WITNESSES), new Judge(payee.history()).overturned(decisions));
+    }
+
+    @Test
     void aSignOffNamesTheLastOpeningAlsoWhileThePresentStewardHasNone() {
         club.get(1).run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
         steward.propose(ids(1, 0, 2, 3), false);
