@@ -325,8 +325,8 @@ public final class Recording {
         return (long) high.get(i) << LOW_BITS | low.get(i);
     }
 
-    List<Mark> marks() {
-        return marks;
+    public List<Mark> marks() {
+        return List.copyOf(marks);
     }
 
     List<String> texts() {

@@ -40,8 +40,9 @@ var sequence = {
     const key = (i) => s.node[i] + " " + s.machine[i];
     const steps = sequence.fitting(data, of, key);
     steps.forEach((i) => line.has(key(i)) || line.set(key(i), lines.push(i) - 1));
-    // Roles stand in the order in which they enter a session, and whole nodes in their own.
-    if (lines.every((i) => recording.isOfNode(data, i))) lines.sort((a, b) => s.node[a] - s.node[b]).forEach((i, place) => line.set(key(i), place));
+    // Roles stand in the order in which they enter a session, and then whole nodes in their own.
+    const rank = (i) => (recording.isOfNode(data, i) ? s.node[i] : -1);
+    lines.sort((a, b) => rank(a) - rank(b)).forEach((i, place) => line.set(key(i), place));
     const before = Math.max(0, Math.min(steps.indexOf(of.focus) - (sequence.STEPS_MAX * 3) / 4, steps.length - sequence.STEPS_MAX));
     const shown = steps.slice(before, before + sequence.STEPS_MAX);
     const after = steps.length - before - shown.length;

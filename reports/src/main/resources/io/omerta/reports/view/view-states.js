@@ -10,8 +10,8 @@ var states = {
       if (members.has(key)) members.get(key).push(i);
       else members.set(key, [i]);
     });
-    const all = Array.from(members.values());
-    return all.every((own) => recording.isOfNode(data, own[0])) ? all.sort((a, b) => data.steps.node[a[0]] - data.steps.node[b[0]]) : all;
+    const rank = (own) => (recording.isOfNode(data, own[0]) ? data.steps.node[own[0]] : -1);
+    return Array.from(members.values()).sort((a, b) => rank(a) - rank(b));
   },
 
   /** @param {number} last the last step that has been taken */

@@ -19,8 +19,8 @@ public final class BuiltInAdapters implements WorkloadAdapters {
 
         } else if (workload instanceof ClubSpec club) {
             return Optional.of(new ClubAdapter(club));
-        } else if (workload instanceof PlanSpec) {
-            return Optional.of(new PlanAdapter());
+        } else if (workload instanceof PlanSpec spec) {
+            return Optional.of(new PlanAdapter(spec.plan()));
         }
         return workload instanceof ProtocolSpec ? Optional.of(new ProtocolFileAdapter()) : Optional.empty();
     }

@@ -1,5 +1,10 @@
 package io.omerta.scenarios.builtin;
 
+import java.util.stream.Collectors;
+import io.omerta.sim.network.plan.Units;
+import java.util.LinkedHashMap;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.run.WatchedPlan;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
@@ -13,10 +18,24 @@ import java.util.Map;
 
 /** The workload {@code plan}. */
 final class PlanAdapter implements Attackable, Playable, Reportable {
+    private final Plan plan;
+
+    PlanAdapter(Plan plan) {
+        this.plan = plan;
+    }
 
     @Override
     public Map<String, String> setup() {
-        return MoneyLines.ofProtocol();
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (!plan.moves().isEmpty()) {
+            lines.put(
+                    "Moves",
+                    plan.moves().stream()
+                            .map(move -> move.kind().word() + " at " + Units.duration(move.atSeconds()))
+                            .collect(Collectors.joining(", ")));
+        }
+        lines.putAll(MoneyLines.ofProtocol());
+        return lines;
     }
 
     @Override
@@ -31,6 +50,6 @@ final class PlanAdapter implements Attackable, Playable, Reportable {
 
     @Override
     public Playback playback(ReplicationModel model, StepLog log) {
-        return SessionPlayback.of((WatchedSessions) model, log, new SessionNames()::of);
+        return PlanPlayback.of((WatchedPlan) model, log);
     }
 }

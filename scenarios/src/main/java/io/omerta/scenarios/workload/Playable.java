@@ -21,6 +21,11 @@ public interface Playable {
         default OptionalLong lastStepNanos(String measured) {
             return OptionalLong.empty();
         }
+
+        /** When that violation has happened, for a check that judges only at the end and names no time. */
+        default OptionalLong violatedNanos(String measured) {
+            return OptionalLong.empty();
+        }
     }
 
     /**

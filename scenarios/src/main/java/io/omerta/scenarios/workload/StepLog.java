@@ -40,4 +40,7 @@ public interface StepLog {
 
     /** A message that the last step has sent. */
     void sent(int to, String kind, String content);
+
+    /** Marks a fault on the timeline that the workload causes by itself. */
+    default void fault(String text, long fromNanos, long untilNanos) {}
 }

@@ -44,6 +44,11 @@ public final class RecordedSteps implements StepLog {
     }
 
     @Override
+    public void fault(String text, long fromNanos, long untilNanos) {
+        recording.mark(new Recording.Mark("fault", text, fromNanos, untilNanos));
+    }
+
+    @Override
     public void sent(int to, String kind, String content) {
         if (last >= 0) {
             recording.sent(last, to, kind, content);

@@ -39,6 +39,9 @@ final class SeenViolations {
                 continue;
             }
             OptionalLong named = firstNanos(check);
+            if (named.isEmpty()) {
+                named = playback.violatedNanos(check.measured());
+            }
             OptionalLong known = named.isPresent() ? named : search.apply(check.id());
             long at = known.orElse(endNanos);
             String what = what(check);

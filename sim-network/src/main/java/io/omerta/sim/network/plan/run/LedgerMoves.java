@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
+import java.util.Optional;
 import static io.omerta.sim.network.plan.run.PlanRun.done;
 import static io.omerta.sim.network.plan.run.PlanRun.failed;
 
@@ -53,6 +54,14 @@ final class LedgerMoves {
     /** The grants that the attacker has signed while it was, or was to become, the steward. */
     long admittedInOfficeMicros() {
         return admittedInOfficeMicros;
+    }
+
+    /** What the plan calls an entry. */
+    Optional<String> nameOf(Hash id) {
+        return entries.entrySet().stream()
+                .filter(entry -> entry.getValue().id().equals(id))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     void scheduleBackups() {

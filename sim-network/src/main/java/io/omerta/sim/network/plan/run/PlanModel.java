@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
+import java.util.OptionalLong;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One replication of a plan on full nodes. */
-final class PlanModel implements ReplicationModel, WatchedSessions {
+final class PlanModel implements ReplicationModel, WatchedPlan {
     private static final String PROPERTY = "within-bound";
 
     private static final String STATEMENT =
@@ -224,6 +225,22 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     @Override
     public void listen(SessionListener listener) {
         nodes.listen(listener);
+    }
+
+    @Override
+    public void listen(Listener listener) {
+        run.listen(listener);
+    }
+
+    @Override
+    public int nodes() {
+        return nodes.arena.nodes();
+    }
+
+    @Override
+    public OptionalLong lossNanos(String measured) {
+        LedgerSteps steps = nodes.arena.watch.steps;
+        return steps != null && measured.startsWith(V3Audit.FIRM) ? steps.lossNanos() : OptionalLong.empty();
     }
 
     @Override

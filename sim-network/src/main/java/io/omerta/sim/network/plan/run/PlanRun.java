@@ -74,6 +74,10 @@ final class PlanRun {
         return Optional.ofNullable(audit).flatMap(V3Audit::notGuaranteed);
     }
 
+    void listen(WatchedPlan.Listener listener) {
+        arena.watch.steps = new LedgerSteps(arena, new StatementWords(members, ledgerMoves::nameOf), listener);
+    }
+
     /** Null before the audit. */
     @Nullable
     Ruling ruling() {
@@ -132,6 +136,7 @@ final class PlanRun {
             arena.after(at, move.kind().word(), () -> {
                 arena.requireInvariants();
                 timeline.begin(number);
+                Optional.ofNullable(arena.watch.steps).ifPresent(steps -> steps.moved(number, move));
                 outcomes.put(number, make(move));
             });
         }

@@ -24,6 +24,8 @@ import java.util.stream.LongStream;
 
 /** Tells the attacker what the ledgers have made of its moves. Cassettes hash these texts. */
 final class V3Outcomes {
+    static final String MISSING = "missing";
+
     private final Arena arena;
     private final SortedSet<String> features = new TreeSet<>();
 
@@ -40,7 +42,7 @@ final class V3Outcomes {
     static String state(History history, Hash id) {
         Fact fact = history.fact(id);
         if (fact == null) {
-            return "missing";
+            return MISSING;
         }
         if (fact instanceof Entry) {
             if (!history.ledger().isOnChain(id)) {

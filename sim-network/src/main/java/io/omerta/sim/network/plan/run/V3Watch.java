@@ -79,6 +79,10 @@ final class V3Watch {
 
     final Dossier dossier;
 
+    /** Null unless somebody watches. */
+    @Nullable
+    LedgerSteps steps;
+
     private final Arena arena;
     private final Map<Hash, Watched> entries = new LinkedHashMap<>();
     private final List<Spent> spent = new ArrayList<>();
@@ -124,6 +128,9 @@ final class V3Watch {
         }
         changed.set(node);
         dossier.taken(node, arena.history(node), statement);
+        if (steps != null) {
+            steps.taken(statement);
+        }
         switch (statement.kind()) {
             case PAYMENT, LOCK -> entries.computeIfAbsent(statement.id(), Watched::new);
             case CLOSING ->
@@ -178,7 +185,15 @@ final class V3Watch {
                 order.delayNanos = arena.kernel.now() - order.orderedNanos;
             }
         }
+        if (steps != null) {
+            steps.read(node);
+        }
         return true;
+    }
+
+    /** Whether a node has lost a payment or lock that was firm there. */
+    boolean isLost(int node, Hash id) {
+        return entry(id).filter(entry -> entry.lostClockSeconds.containsKey(node)).isPresent();
     }
 
     /** The payment that pays for this one: itself, unless another has paid its request. */

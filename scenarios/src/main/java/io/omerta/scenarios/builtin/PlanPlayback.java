@@ -1,0 +1,65 @@
+package io.omerta.scenarios.builtin;
+
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.scenarios.workload.Playable;
+import io.omerta.scenarios.workload.StepLog;
+import io.omerta.sim.network.plan.run.WatchedPlan;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/** Records a plan's moves and statements as one more session. */
+final class PlanPlayback implements WatchedPlan.Listener, Playable.Playback {
+    private static final String SESSION = "ledger";
+
+    private final WatchedPlan plan;
+    private final StepLog log;
+    private final Playable.Playback sessions;
+
+    private PlanPlayback(WatchedPlan plan, StepLog log) {
+        this.plan = plan;
+        this.log = log;
+        this.sessions = SessionPlayback.of(plan, log, new SessionNames()::of);
+    }
+
+    /** Listens to a model. */
+    static PlanPlayback of(WatchedPlan plan, StepLog log) {
+        PlanPlayback playback = new PlanPlayback(plan, log);
+        plan.listen(playback);
+        return playback;
+    }
+
+    @Override
+    public void moved(long nanos, long untilNanos, String title, String move) {
+        log.fault(title + " " + move, nanos, untilNanos);
+        log.add(new StepLog.Step(nanos, plan.nodes(), SESSION, "moves", title, StepLog.NOBODY, "", "", move));
+    }
+
+    @Override
+    public void took(WatchedPlan.Step step) {
+        log.add(new StepLog.Step(
+                step.nanos(),
+                step.node(),
+                SESSION,
+                Challenge.nodeName(step.node()),
+                step.title(),
+                StepLog.NOBODY,
+                step.content(),
+                step.state(),
+                step.changes()));
+    }
+
+    @Override
+    public String readable(String measured) {
+        return sessions.readable(measured) + (violatedNanos(measured).isPresent() ? "; see session " + SESSION : "");
+    }
+
+    @Override
+    public OptionalLong lastStepNanos(String measured) {
+        return sessions.lastStepNanos(measured);
+    }
+
+    @Override
+    public OptionalLong violatedNanos(String measured) {
+        return plan.lossNanos(measured);
+    }
+}

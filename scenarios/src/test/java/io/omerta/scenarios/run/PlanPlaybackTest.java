@@ -1,0 +1,94 @@
+package io.omerta.scenarios.run;
+
+import io.omerta.reports.view.Recording;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.sim.kernel.PrimitiveKernel;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.reports.view.PerfettoTrace;
+import io.omerta.reports.view.Transcript;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.model.ScenarioModel;
+import io.omerta.scenarios.run.view.ReplicationView;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What "omerta view" shows of an attack on the ledger. */
+class PlanPlaybackTest {
+    private static Scenario attack(String file, int variant) {
+        Scenario all = ScenarioLoader.load(Path.of("attacks-v3", file + ".yaml"), List.of());
+        return all.variant(all.variants().get(variant).name());
+    }
+
+    @Test
+    void aLostFirmPaymentIsShownWithTheMovesAndTestimoniesThatLedToIt() throws Exception {
+        ReplicationView.Seen seen = ReplicationView.record(attack("l26-more-witnesses", 3), 1, "", events -> {});
+
+        long lossNanos = seen.causeNanos().orElseThrow();
+        assertEquals(61, lossNanos / VirtualTime.MINUTE, "the split ends then");
+        String steps = new Transcript(seen.recording()).text(lossNanos, true, List.of());
+        int place = 0;
+        for (String step : List.of(
+                "move 1: split",
+                "move 2: pay shown",
+                "node_1: signs testimony for payment shown",
+                "payment shown is firm",
+                "node_0: gets payment rival",
+                "move 4: appoint",
+                "node_0: signs term #1",
+                "node_0: signs seal of payment rival")) {
+            place = steps.indexOf(step, place);
+            assertTrue(place >= 0, step + " in " + steps);
+        }
+        String all = exported(seen);
+        assertTrue(all.contains("lost: payment shown, which was firm"), all);
+        assertEquals(
+                new Recording.Mark(
+                        "fault",
+                        "move 1: split {type: split, at: 1 min, side: [node_1, node_2, node_3], for: 1 h}",
+                        VirtualTime.MINUTE,
+                        61 * VirtualTime.MINUTE),
+                seen.recording().marks().getFirst());
+    }
+
+    private static String exported(ReplicationView.Seen seen) throws Exception {
+        ByteArrayOutputStream trace = new ByteArrayOutputStream();
+        PerfettoTrace.write(seen.recording(), trace);
+        return new String(
+                new GZIPInputStream(new ByteArrayInputStream(trace.toByteArray())).readAllBytes(),
+                StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "l08-restored-steward, starts from a backup",
+        "l13-restored-payer, signs repeat #1",
+        "l14-absent-provider, signs top-up #1",
+        "l26-more-witnesses, signs sign-off for term #1"
+    })
+    void watchingChangesNothingAndShowsNoLossWhereTheDefenceHolds(String file, String step) throws Exception {
+        Scenario scenario = attack(file, 0);
+        ScenarioModel unwatched = new ScenarioModel(
+                scenario.of(1), 1, new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario));
+        unwatched.run();
+
+        ReplicationView.Seen seen = ReplicationView.record(scenario, 1, "", events -> {});
+
+        assertEquals(unwatched.kernel().trace().sha256(), seen.trace());
+        assertTrue(seen.causeNanos().isEmpty());
+        String all = exported(seen);
+        assertTrue(all.contains(step), all);
+        assertFalse(all.contains("lost: "), all);
+    }
+}
