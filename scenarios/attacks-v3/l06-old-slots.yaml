@@ -16,6 +16,7 @@ attack:
     - {metric: plan.not_guaranteed, over: every, at_most: 0}
   controls:
     - {variant: without-seal, without: seal}
+    - {variant: seals-only-without-seal, without: seal}
   measures: {return: plan.loss}
 network: {preset: omerta, nodes: 3, loss: off}
 workload:
@@ -44,3 +45,11 @@ variants:
         - {type: testify, at: 3 h, by: thief, entry: rival-of-first}
         - {type: seal, at: 3 h, by: thief, entry: rival-of-first}
   - {name: without-seal, set: {workload.moves: *takeover, workload.without: [seal]}}
+  - name: seals-only
+    set:
+      workload.moves: &seals-only
+        - {type: pay, at: 5 min, name: first, by: thief, to: node_1, amount: 30 cr}
+        - {type: appoint, at: 1 h, witnesses: [thief]}
+        - {type: pay, at: 2 h, name: rival, by: thief, to: mule, amount: 30 cr}
+        - {type: seal, at: 2 h, by: thief, entry: rival}
+  - {name: seals-only-without-seal, set: {workload.moves: *seals-only, workload.without: [seal]}}

@@ -124,11 +124,9 @@ final class NodeRekey {
     /** The key is stored first: after a crash in between, this can be repeated, but a term without its key would stop all invites. */
     private void askForAppointment(boolean isForced, ObjectNode details) {
         node.access().requireIn();
-        // Where a handover names statements that are lost, the members and the ledger go by different stewards.
         PeerId former = node.ledger()
                 .read(own -> own.node().history().offices().present().steward());
-        if (former.equals(node.peerId())
-                && !node.ledger().read(own -> own.node().office().lags())) {
+        if (node.ledger().read(own -> own.node().office().isUndisputedSteward())) {
             throw new NodeRefusedException(UNCHANGED
                     + ", because this node is the steward already. \"omerta node expel PEER\" excludes a member"
                     + " under a new key, and \"omerta node expel\" alone revokes all invites");

@@ -351,7 +351,7 @@ public sealed interface Fact {
         }
     }
 
-    /** Carries ids for which a statement has no room. To name it among the offices is to name, and to pin, what it does. */
+    /** Carries ids for which a statement has no room. A statement that names it among its offices waits for what it names, and an opening pins what it pins. */
     @Added(4)
     record Batch(Hash id, PeerId signer, List<Hash> pinned, Needs needs) implements OfOffice {
         public Batch {

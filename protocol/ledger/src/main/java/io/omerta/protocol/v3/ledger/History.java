@@ -95,8 +95,7 @@ public final class History {
                         follows,
                         fact -> fact.needs().offices(),
                         testimony -> {}),
-                stewards,
-                facts);
+                stewards);
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, offices, stewards, votes);
         stewards.acts().forEach(this::noteIfUnsealed);

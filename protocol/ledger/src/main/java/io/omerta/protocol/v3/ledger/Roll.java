@@ -9,7 +9,6 @@ import io.omerta.protocol.v3.ledger.Fact.Removal;
 import io.omerta.protocol.v3.ledger.Fact.Roster;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Term;
-import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -31,11 +30,9 @@ import org.jspecify.annotations.Nullable;
  * The present network key is the one that has replaced all others. None of this needs testimony, or waits for payments.
  */
 public final class Roll {
-    private record Admitted(Set<Hash> overrides, boolean endsGrant) {}
-
     /** What counts about one member, besides the member list. */
     private static final class Standing {
-        final List<Admitted> admissions = new ArrayList<>(1);
+        final List<Admission> admissions = new ArrayList<>(1);
 
         /** Whether each is an expulsion. */
         final Map<Hash, Boolean> removals = new LinkedHashMap<>(0);
@@ -45,7 +42,6 @@ public final class Roll {
     private final Follows follows;
     private final Terms terms;
     private final Stewards stewards;
-    private final Table<Hash, Fact> facts;
     private final Map<Hash, StewardAct> acts = new LinkedHashMap<>();
     private final Map<PeerId, Standing> standings = new LinkedHashMap<>();
     private final Set<String> keyIds = new LinkedHashSet<>();
@@ -54,8 +50,7 @@ public final class Roll {
     private long grantMicros;
     private long changes;
 
-    Roll(LedgerTerms rules, Follows follows, Terms terms, Stewards stewards, Table<Hash, Fact> facts) {
-        this.facts = facts;
+    Roll(LedgerTerms rules, Follows follows, Terms terms, Stewards stewards) {
         this.follows = follows;
         this.rules = rules;
         this.terms = terms;
@@ -105,7 +100,7 @@ public final class Roll {
                 || standing.admissions.stream().anyMatch(admission -> overrides(admission, standing));
     }
 
-    private boolean overrides(Admitted admission, Standing standing) {
+    private boolean overrides(Admission admission, Standing standing) {
         return rules.has(Rule.REMOVAL_WINS)
                 ? admission.overrides().containsAll(standing.removals.keySet())
                 : !Collections.disjoint(admission.overrides(), standing.removals.keySet());
@@ -228,8 +223,9 @@ public final class Roll {
                 count(term.key());
             }
         }
+        Set<Hash> seen = new LinkedHashSet<>();
         for (Hash head : terms.members().pinned()) {
-            stewards.chain(head, awaited::add).reversed().stream()
+            stewards.chain(head, seen, awaited::add).reversed().stream()
                     .filter(StewardAct::isWitnessed)
                     .forEach(this::count);
         }
@@ -242,8 +238,7 @@ public final class Roll {
         }
         changes++;
         if (act instanceof Admission admission) {
-            Set<Hash> overrides = Unpacked.named(new Fact.Needs(admission.overrides(), List.of()), facts::get);
-            standingOf(admission.member()).admissions.add(new Admitted(overrides, admission.endsGrant()));
+            standingOf(admission.member()).admissions.add(admission);
             grantMicros = Math.max(grantMicros, admission.grantMicros());
         } else if (act instanceof Removal removal) {
             standingOf(removal.member()).removals.put(removal.id(), removal.isExpulsion());

@@ -165,8 +165,9 @@ final class Stewards {
         awaited.clear();
         inOffice.clear();
         inOffice.put(list.steward(), list.pinned().size());
+        Set<Hash> seen = new LinkedHashSet<>();
         for (int seniority = 0; seniority < list.pinned().size(); seniority++) {
-            countChain(list.pinned().get(seniority), seniority);
+            countChain(list.pinned().get(seniority), seen, seniority);
         }
         List.copyOf(acts.values()).forEach(this::countIfPresent);
         List<Hash> changed = acts.keySet().stream()
@@ -192,11 +193,12 @@ final class Stewards {
     /**
      * The acts that lead to a head, the newest first.
      *
+     * @param seen those of earlier heads, at which it ends. It gets these too.
      * @param missing is told where the chain breaks off
      */
-    List<StewardAct> chain(Hash head, Consumer<Hash> missing) {
+    List<StewardAct> chain(Hash head, Set<Hash> seen, Consumer<Hash> missing) {
         List<StewardAct> chain = new ArrayList<>();
-        for (Hash id = head; id != null; id = chain.getLast().previous()) {
+        for (Hash id = head; id != null && !seen.contains(id); id = chain.getLast().previous()) {
             StewardAct act = find(id);
             if (act == null) {
                 missing.accept(id);
@@ -206,13 +208,14 @@ final class Stewards {
                             && !act.steward().equals(chain.getFirst().steward()))) {
                 break;
             }
+            seen.add(id);
             chain.add(act);
         }
         return chain;
     }
 
-    private void countChain(Hash head, int seniority) {
-        for (StewardAct act : chain(head, awaited::add)) {
+    private void countChain(Hash head, Set<Hash> seen, int seniority) {
+        for (StewardAct act : chain(head, seen, awaited::add)) {
             if (!terms.has(Rule.PINNED_HEADS)) {
                 inOffice.putIfAbsent(act.steward(), seniority);
             }

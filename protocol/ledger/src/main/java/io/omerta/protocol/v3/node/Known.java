@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What a statement of office names, so that nobody counts it without all that its signer knew. A steward chooses how many heads, openings
- * and removals there are, so what does not fit is published first, in batches.
+ * What a statement of office names, so that nobody counts it without all that its signer knew. A steward chooses how many heads and openings
+ * there are, so what does not fit is published first, in batches.
  */
 final class Known {
     /** Leaves room for a sign-off's ids. */
@@ -46,14 +46,12 @@ final class Known {
                 : author.opening(term.id(), List.of(), pack(pinned, needs, publish));
     }
 
-    /** Of an act: the removals that it overrides, and what has put the steward in office, so that it reaches a newcomer after that. */
-    List<Hash> offices(List<Hash> removals, Consumer<Statement> publish) {
+    /** What has put the present steward in office. Its acts name that, so that they reach a newcomer after it. */
+    List<Hash> openings(Consumer<Statement> publish) {
         List<Term> handovers = history.offices().handovers();
-        List<Hash> offices = new ArrayList<>(removals);
-        if (!handovers.isEmpty()) {
-            history.offices().openings(handovers.getLast()).forEach(opening -> offices.add(opening.id()));
-        }
-        return fit(new Needs(offices, List.of()), publish).offices();
+        List<Opening> openings = handovers.isEmpty() ? List.of() : history.offices().openings(handovers.getLast());
+        return fit(new Needs(openings.stream().map(Opening::id).toList(), List.of()), publish)
+                .offices();
     }
 
     /** The keys that a new one replaces. The steward's node changes the key again until none is left. */

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.v3.exchange.Archive;
@@ -160,15 +162,17 @@ public final class Memberships {
                 Comparator.<Hash>comparingInt(id -> first.contains(id) ? Integer.MAX_VALUE : archive.rank(id))
                         .reversed());
         Stream.concat(first.stream(), wanted.stream()).filter(archive::holds).forEach(newest::add);
-        while (!newest.isEmpty()) {
-            Statement next = archive.statement(newest.remove());
+        // A batch is a part of its statement, whatever its own rank.
+        Deque<Hash> batches = new ArrayDeque<>();
+        while (!batches.isEmpty() || !newest.isEmpty()) {
+            Statement next = archive.statement(batches.isEmpty() ? newest.remove() : batches.remove());
             if (!chosen.contains(next.id())) {
                 bytes += next.struct().encodedBytes();
                 if (bytes > NOTICE_BYTES_MAX) {
                     break;
                 }
                 chosen.add(next.id());
-                newest.addAll(next.names());
+                next.names().forEach(name -> (history.fact(name) instanceof Fact.Batch ? batches : newest).add(name));
             }
         }
         List<ByteString> statements = chosen.stream()

@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.crypto.Hasher;
@@ -100,9 +101,12 @@ public final class Office {
      *
      * @param witnesses this node first
      * @param keyId of the new network key, which the steward is not to get
-     * @throws IllegalStateException with the {@link #termRefusal}
+     * @throws IllegalStateException with the {@link #termRefusal}, or if it {@linkplain #isUndisputedSteward needs none}
      */
     public Hash appoint(List<PeerId> witnesses, String keyId, boolean isForced, long nowMillis) {
+        if (isUndisputedSteward()) {
+            throw new IllegalStateException("this node is the steward already");
+        }
         PeerId former = history.offices().present().steward();
         List<PeerId> expelled = former.equals(author.id()) ? List.of() : List.of(former);
         Hash term = signTerm(witnesses, isForced, new Fact.NewKey(keyId, known.keys()), expelled, nowMillis);
@@ -122,7 +126,7 @@ public final class Office {
         require(actRefusal());
         for (PeerId member : members) {
             restore.keep(member);
-            List<Hash> named = known.offices(history.roll().removals(member), publishAt(nowMillis));
+            List<Hash> named = Stream.concat(history.roll().removals(member).stream(), known.openings(publishAt(nowMillis)).stream()).toList();
             publish.accept(author.admission(steward.actsHead(), member, grantMicros, named), nowMillis);
         }
         wake.accept(nowMillis);
@@ -136,7 +140,7 @@ public final class Office {
         }
         for (PeerId member : members) {
             restore.keep(member);
-            List<Hash> named = known.offices(List.of(), publishAt(nowMillis));
+            List<Hash> named = known.openings(publishAt(nowMillis));
             publish.accept(author.removal(steward.actsHead(), member, isExpulsion, nowMillis, named), nowMillis);
         }
         if (isExpulsion) {
@@ -158,7 +162,7 @@ public final class Office {
         }
         require(actRefusal());
         Statement addition = author.addition(
-                steward.actsHead(), member, totalMicros, known.offices(List.of(), publishAt(nowMillis)));
+                steward.actsHead(), member, totalMicros, known.openings(publishAt(nowMillis)));
         publish.accept(addition, nowMillis);
         wake.accept(nowMillis);
         return addition.id();
@@ -268,6 +272,11 @@ public final class Office {
     /** Whether the present term names this node as the steward. */
     public boolean isSteward() {
         return history.offices().present().steward().equals(author.id());
+    }
+
+    /** Whether it does so for the roll too. Where a handover names statements that are lost, only an appointment makes them agree. */
+    public boolean isUndisputedSteward() {
+        return isSteward() && !lags();
     }
 
     /** The witnesses that have owed a testimony for 14 days. If they are a third or more, nothing becomes firm. */

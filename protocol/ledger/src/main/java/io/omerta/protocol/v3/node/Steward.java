@@ -75,7 +75,7 @@ final class Steward implements Duty {
     }
 
     void changeKey(Consumer<Statement> publish, long nowMillis) {
-        publish.accept(author.keyChange(actsHead(), known.keys(), nowMillis, known.offices(List.of(), publish)));
+        publish.accept(author.keyChange(actsHead(), known.keys(), nowMillis, known.openings(publish)));
     }
 
     /** The next witnesses would have to decide again what is not sealed. */

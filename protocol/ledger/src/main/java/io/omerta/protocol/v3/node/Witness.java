@@ -119,8 +119,8 @@ final class Witness implements Duty {
     private void serveOffice(Consumer<Statement> publish) {
         Terms terms = history.offices();
         Optional<Term> successor = terms.proposed().stream()
-                .max(Comparator.<Term>comparingInt(
-                                next -> terms.signOffsFor(next.id()).size())
+                .max(Comparator.comparing(this::hasChosen)
+                        .thenComparingInt(next -> terms.signOffsFor(next.id()).size())
                         .thenComparing(Term::id));
         if (successor.isPresent()) {
             signOff(successor.get(), publish);
@@ -159,8 +159,6 @@ final class Witness implements Duty {
             publish.accept(batch);
             before = List.of(batch.id());
         }
-        // It has acted in the term with all that the wait could bring.
-        restore.end();
     }
 
     /** One that has come back after a restore without what it names counts nowhere, so the witness still owes one. */
@@ -172,6 +170,12 @@ final class Witness implements Duty {
             }
         }
         return false;
+    }
+
+    /** Whether such a sign-off was for this term. */
+    private boolean hasChosen(Term next) {
+        return history.roll().terms().signOffsFor(next.id()).stream()
+                .anyMatch(signed -> signed.witness().equals(author.id()));
     }
 
     private boolean hasTestified(Fact statement) {

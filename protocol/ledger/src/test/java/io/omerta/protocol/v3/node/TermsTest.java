@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.wire.ByteString;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -397,24 +398,89 @@ class TermsTest {
     }
 
     @Test
-    void aMemberThatAThiefHasRemovedAnyNumberOfTimesCanBeAdmittedAgain() {
-        List<Statement> removals = new ArrayList<>();
-        for (int i = 0; i < 2 * Reader.IDS_MAX; i++) {
-            Hash previous = i == 0 ? null : removals.getLast().id();
-            removals.add(steward.identity.author.removal(previous, payee.id, true, i, List.of()));
-        }
+    void aNoticeCarriesTheBatchesOfAnAppointment() {
+        List<Statement> forks = IntStream.range(0, 1_300)
+                .mapToObj(i -> steward.identity.author.removal(null, club.get(5).id, false, i, List.of()))
+                .toList();
+        gather();
+        Stream.of(1, 2, 3, 4, 6).forEach(index -> club.get(index).tell(steward.id, forks));
         gather(1, 2, 3, 4);
         Member heir = club.get(4);
-        heir.tell(steward.id, removals);
-        club.run(Millis.MINUTE);
-        appoint(heir, ids(4, 1, 2, 3), false);
-        assertFalse(club.get(1).history().roll().isListed(payee.id));
+        payee.follow(appoint(heir, ids(4, 1, 2, 3), false));
+        PeerId late = club.identity().id;
+        heir.admit(late);
 
-        heir.admit(payee.id);
-        club.run(Millis.MINUTE);
+        List<ByteString> notice =
+                Memberships.statementsOf(heir.node().memberships().notice());
+        payee.run(node -> node.links().receive(heir.id, notice, club.now()));
 
-        assertTrue(club.get(1).history().roll().isListed(payee.id));
-        assertEquals(ids(0), club.get(1).history().roll().expelled());
+        assertTrue(payee.lists(late));
+    }
+
+    @Test
+    void aRestoredWitnessSignsOffAgainForTheSameSuccessor() {
+        Member witness = club.get(1);
+        gather();
+        witness.run(node -> node.abstain(Set.of(Role.WITNESS), club.now()));
+        Statement one = steward.identity.author.term(
+                steward.term().id(), ids(0, 4, 5, 6), false, null, List.of(), Fact.Needs.NONE);
+        Statement other =
+                steward.identity.author.term(steward.term().id(), ids(0), false, null, List.of(), Fact.Needs.NONE);
+        Statement forgotten =
+                witness.identity.author.signOff(one.id(), List.of(Hash.ofWords(9, 9, 9, 9)), true, Fact.Needs.NONE);
+        Statement forOther = club.get(2).identity.author.signOff(other.id(), List.of(), true, Fact.Needs.NONE);
+        witness.tell(steward.id, List.of(one, other, forgotten, forOther));
+
+        witness.run(node -> node.abstain(Set.of(), club.now()));
+
+        assertEquals(1, witness.history().offices().signOffsFor(one.id()).size());
+    }
+
+    @Test
+    void aRestoredStewardStillWaitsIfItsSignOffMakesItTheSoleWitnessAgain() {
+        Identity cheat = Clubs.funded(club, false);
+        club.run(2 * Millis.DAY);
+        Member.Backup backup = steward.backup();
+        Member relay = club.get(5);
+        gather(0, 6);
+        payee.pay(steward, 1);
+        club.run(Club.HOUR);
+        steward.propose(ids(0), false);
+        // The steward's sign-off spreads without the payment that it names.
+        List<Statement> offices = ofKinds(steward, Kind.TERM, Kind.SIGN_OFF);
+        Stream.of(1, 2, 3, 5).forEach(index -> club.get(index).tell(club.identity().id, offices));
+        gather(1, 2, 5);
+        club.members.forEach(Member::dropOutsiders);
+        payee.tell(club.identity().id, ofKinds(relay, Kind.SIGN_OFF));
+        gather(0, 6);
+        Statement paid = payee.submit(cheat.author.payment(null, payee.id, 90, club.now()));
+        club.run(Club.HOUR);
+        assertEquals(90, payee.firm().paidMicros(paid.id()));
+
+        gather();
+        steward.restore(backup);
+        gather(0, 5);
+        assertEquals(ids(0), steward.term().witnesses());
+        relay.submit(Stream.iterate(1, micros -> micros + 1)
+                .map(micros -> cheat.author.payment(null, relay.id, micros, club.now()))
+                .filter(rival -> rival.id().compareTo(paid.id()) < 0)
+                .findFirst()
+                .orElseThrow());
+        club.run(2 * Millis.DAY);
+        gather(0, 1, 2, 3, 4, 5, 6);
+
+        assertEquals(90, payee.firm().paidMicros(paid.id()));
+    }
+
+    private static List<Statement> ofKinds(Member member, Kind... kinds) {
+        return PlainSums.statements(member).stream()
+                .filter(statement -> List.of(kinds).contains(statement.kind()))
+                .toList();
+    }
+
+    @Test
+    void theStewardCannotAskForItsOwnAppointment() {
+        assertThrows(IllegalStateException.class, () -> steward.appoint(ids(0, 1, 2, 3), false));
     }
 
     @Test

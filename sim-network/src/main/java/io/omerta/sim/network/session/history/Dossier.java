@@ -198,14 +198,27 @@ public final class Dossier {
                 List.copyOf(Obstacle.all(agreed).values()));
     }
 
-    /** A decision depends on no steward that was pinned before it, and what a steward had to seal on no later witnesses. */
+    /**
+     * A decision depends on no steward that was pinned before it. What a steward had to seal depends on no later witnesses, and on a later
+     * steward only if that had a seal to cancel.
+     */
     private Collection<Term> termsThatMatter(Cause cause, Hash statement, History end) {
-        if (cause == Cause.STEWARD) {
-            return terms.values().stream()
-                    .filter(term ->
-                            !pinnedBefore.getOrDefault(statement, List.of()).contains(term))
-                    .toList();
+        if (cause != Cause.STEWARD) {
+            return termsUntilSealed(statement, end);
         }
+        boolean lacksSeal = end.fact(statement) instanceof Fact.Candidate
+                && statements.values().stream()
+                        .noneMatch(copies -> copies.fact() instanceof Seal seal
+                                && honestNode.applyAsInt(seal.steward()) >= 0
+                                && seal.ids().contains(statement));
+        return (lacksSeal ? termsUntilSealed(statement, end) : terms.values())
+                .stream()
+                        .filter(term ->
+                                !pinnedBefore.getOrDefault(statement, List.of()).contains(term))
+                        .toList();
+    }
+
+    private Collection<Term> termsUntilSealed(Hash statement, History end) {
         List<Term> path = end.offices().path();
         return IntStream.range(1, path.size())
                 .filter(i -> toSeal.containsKey(path.get(i).id())
