@@ -1,20 +1,19 @@
 package io.omerta.scenarios.builtin;
 
-import java.util.stream.Collectors;
-import io.omerta.sim.network.plan.Units;
-import java.util.LinkedHashMap;
-import io.omerta.sim.network.plan.Plan;
-import io.omerta.sim.network.plan.run.WatchedPlan;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.Reportable;
 import io.omerta.scenarios.workload.StepLog;
-import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.plan.run.WatchedPlan;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The workload {@code plan}. */
 final class PlanAdapter implements Attackable, Playable, Reportable {

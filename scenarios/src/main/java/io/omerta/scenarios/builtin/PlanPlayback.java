@@ -1,11 +1,10 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.sim.network.plan.Challenge;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.StepLog;
+import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.run.WatchedPlan;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 
 /** Records a plan's moves and statements as one more session. */
 final class PlanPlayback implements WatchedPlan.Listener, Playable.Playback {

@@ -1,19 +1,19 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.reports.view.Recording;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.omerta.sim.kernel.VirtualTime;
-import io.omerta.scenarios.run.model.AgentServices;
-import io.omerta.sim.kernel.PrimitiveKernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.reports.view.PerfettoTrace;
+import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.Transcript;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.scenarios.run.view.ReplicationView;
+import io.omerta.sim.kernel.PrimitiveKernel;
+import io.omerta.sim.kernel.VirtualTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -198,7 +198,9 @@ final class Stewards {
      */
     List<StewardAct> chain(Hash head, Set<Hash> seen, Consumer<Hash> missing) {
         List<StewardAct> chain = new ArrayList<>();
-        for (Hash id = head; id != null && !seen.contains(id); id = chain.getLast().previous()) {
+        for (Hash id = head;
+                id != null && !seen.contains(id);
+                id = chain.getLast().previous()) {
             StewardAct act = find(id);
             if (act == null) {
                 missing.accept(id);

@@ -49,7 +49,8 @@ final class Known {
     /** What has put the present steward in office. Its acts name that, so that they reach a newcomer after it. */
     List<Hash> openings(Consumer<Statement> publish) {
         List<Term> handovers = history.offices().handovers();
-        List<Opening> openings = handovers.isEmpty() ? List.of() : history.offices().openings(handovers.getLast());
+        List<Opening> openings =
+                handovers.isEmpty() ? List.of() : history.offices().openings(handovers.getLast());
         return fit(new Needs(openings.stream().map(Opening::id).toList(), List.of()), publish)
                 .offices();
     }

@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.crypto.Hasher;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an owner orders of a node about members and offices, and what holds it up. Commands are inputs of the {@link LedgerNode}. */
@@ -126,7 +126,9 @@ public final class Office {
         require(actRefusal());
         for (PeerId member : members) {
             restore.keep(member);
-            List<Hash> named = Stream.concat(history.roll().removals(member).stream(), known.openings(publishAt(nowMillis)).stream()).toList();
+            List<Hash> named = Stream.concat(
+                            history.roll().removals(member).stream(), known.openings(publishAt(nowMillis)).stream())
+                    .toList();
             publish.accept(author.admission(steward.actsHead(), member, grantMicros, named), nowMillis);
         }
         wake.accept(nowMillis);
@@ -161,8 +163,8 @@ public final class Office {
             throw new IllegalArgumentException("an addition is 0 to 2^60 micro-credits");
         }
         require(actRefusal());
-        Statement addition = author.addition(
-                steward.actsHead(), member, totalMicros, known.openings(publishAt(nowMillis)));
+        Statement addition =
+                author.addition(steward.actsHead(), member, totalMicros, known.openings(publishAt(nowMillis)));
         publish.accept(addition, nowMillis);
         wake.accept(nowMillis);
         return addition.id();
@@ -206,6 +208,10 @@ public final class Office {
                 key,
                 expelled,
                 known.needs(publishAt(nowMillis)));
+        if (restore.isOn()) {
+            term = author.dated(term, nowMillis);
+            restore.signedNew(term.id());
+        }
         if (history.fact(term.id()) == null) {
             publish.accept(term, nowMillis);
         }

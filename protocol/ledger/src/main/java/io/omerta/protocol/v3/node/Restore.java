@@ -4,6 +4,7 @@ import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * What a restored node waits for. It acts in no office until one peer has sent all that it has, or it would act in each old term that it
  * replays. A sole witness could undo a firm payment all alone, so it decides nothing until every listed member has done so,
- * and at least one.
+ * and at least one. That does not hold in a term that it has signed since.
  */
 final class Restore {
     private static final long AWAITED = Long.MAX_VALUE;
@@ -20,6 +21,7 @@ final class Restore {
     private static final String ALONE = "knows_nobody";
     private static final String NOT_ALONE = "has_heard";
     private static final String MEMBER_HEARD = "has_heard_member";
+    private static final String NEW_TERM = "has_signed ";
 
     private final PeerId self;
     private final History history;
@@ -48,7 +50,7 @@ final class Restore {
         }
     }
 
-    private boolean isOn() {
+    boolean isOn() {
         return (!peers.isEmpty() || !flags.isEmpty()) && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
     }
 
@@ -59,16 +61,23 @@ final class Restore {
 
     /** Whether the node may not testify, seal or sign off. */
     boolean waits() {
-        return isAlone() || (isOn() && isSoleWitness());
+        return isAlone() || (isOn() && mayHaveDecidedAlone());
     }
 
     /** The members that a sole witness waits for. */
     List<PeerId> unheard() {
-        return isOn() && isSoleWitness() ? awaited() : List.of();
+        return isOn() && mayHaveDecidedAlone() ? awaited() : List.of();
     }
 
-    private boolean isSoleWitness() {
-        return history.members().witnesses().equals(List.of(self));
+    private boolean mayHaveDecidedAlone() {
+        return history.members().witnesses().equals(List.of(self))
+                && !flags.containsKey(
+                        NEW_TERM + history.offices().present().id().toHex());
+    }
+
+    /** The node has signed a term that cannot have existed before the restore, so it has forgotten nothing of that one. */
+    void signedNew(Hash term) {
+        flags.put(NEW_TERM + term.toHex(), true);
     }
 
     private List<PeerId> awaited() {

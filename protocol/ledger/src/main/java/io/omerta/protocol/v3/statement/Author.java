@@ -136,6 +136,14 @@ public final class Author {
                 ValueList.of(needs.money()));
     }
 
+    /** The same term, with a time that makes it another statement. */
+    public Statement dated(Statement term, long nowMillis) {
+        List<Value> content =
+                new ArrayList<>(term.struct().values().subList(2, term.struct().size() - 1));
+        content.add(new Value.Timestamp(nowMillis));
+        return sign(Kind.TERM, content.toArray(Value[]::new));
+    }
+
     public Statement signOff(Hash successor, List<Hash> ids, boolean isWhole, Fact.Needs needs) {
         return sign(
                 Kind.SIGN_OFF,

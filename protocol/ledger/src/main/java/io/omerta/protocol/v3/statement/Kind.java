@@ -78,18 +78,8 @@ public enum Kind {
             HASH,
             new ListOf(HASH))),
     MEMBER_LIST(MemberList.CODEC.type()),
-    /** Its first witness is its steward. */
-    TERM(signed(
-            "Term",
-            List.of("term", "witnesses", "forced", "key", "replaced", "expelled", "offices", "money"),
-            HASH,
-            new ListOf(PEER_ID),
-            BOOL,
-            new OptionalOf(STRING),
-            new ListOf(STRING),
-            new ListOf(PEER_ID),
-            new ListOf(HASH),
-            new ListOf(HASH))),
+    /** Its first witness is its steward. A restored node signs the second form, whose time tells it from any that the node has forgotten. */
+    TERM(term("Term", List.of()), term("DatedTerm", List.of("signed_at"), TIMESTAMP)),
     SIGN_OFF(signed(
             "SignOff",
             List.of("term", "ids", "whole", "offices", "money"),
@@ -117,6 +107,23 @@ public enum Kind {
 
     List<StructOf> forms() {
         return forms;
+    }
+
+    private static StructOf term(String name, List<String> lastFields, TypeDescriptor... lastTypes) {
+        List<String> fields = new ArrayList<>(
+                List.of("term", "witnesses", "forced", "key", "replaced", "expelled", "offices", "money"));
+        List<TypeDescriptor> types = new ArrayList<>(List.of(
+                HASH,
+                new ListOf(PEER_ID),
+                BOOL,
+                new OptionalOf(STRING),
+                new ListOf(STRING),
+                new ListOf(PEER_ID),
+                new ListOf(HASH),
+                new ListOf(HASH)));
+        fields.addAll(lastFields);
+        types.addAll(List.of(lastTypes));
+        return signed(name, fields, types.toArray(TypeDescriptor[]::new));
     }
 
     /** Puts the network and the signer before the fields of a kind, and the signature after them. */

@@ -1,6 +1,5 @@
 package io.omerta.protocol.v3.node;
 
-import io.omerta.protocol.wire.ByteString;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,6 +24,7 @@ import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -187,8 +187,8 @@ class TermsTest {
         Identity cheat = Clubs.funded(club, true);
         List<Identity> liars = Stream.generate(club::identity).limit(3).toList();
         steward.run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
-        Hash payment =
-                payee.submit(cheat.author.payment(null, payee.id, 90, club.now())).id();
+        Hash payment = payee.submit(cheat.author.payment(null, payee.id, 90, club.now()))
+                .id();
         club.run(Club.HOUR);
         List<Judge.Decision> decisions = Judge.decisions(payee.history());
         gather(1, 2, 3, 6);
@@ -199,8 +199,8 @@ class TermsTest {
                 .id();
         club.run(Millis.MINUTE);
 
-        Hash rival =
-                payee.submit(cheat.author.payment(null, cheat.id, 90, club.now())).id();
+        Hash rival = payee.submit(cheat.author.payment(null, cheat.id, 90, club.now()))
+                .id();
         liars.forEach(liar -> payee.submit(liar.author.testimony(term, List.of(rival))));
 
         assertEquals(Map.of(payment, Judge.Cause.WITNESSES), new Judge(payee.history()).overturned(decisions));
@@ -470,6 +470,41 @@ class TermsTest {
         gather(0, 1, 2, 3, 4, 5, 6);
 
         assertEquals(90, payee.firm().paidMicros(paid.id()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredStewardWaitsForAnAbsentMemberOnlyInATermFromBeforeTheRestore(boolean isFromBefore) {
+        gather(0, 1, 2);
+        Member.Backup backup = steward.backup();
+        if (isFromBefore) {
+            steward.propose(ids(0), false);
+            club.run(Millis.MINUTE);
+        }
+        steward.restore(backup);
+        gather(0, 1, 2);
+        if (!isFromBefore) {
+            steward.propose(ids(0), false);
+        }
+        steward.restart();
+        gather(0, 1, 2);
+
+        Hash payment = club.get(1).pay(steward, 1);
+        club.run(Club.HOUR);
+
+        assertEquals(ids(0), steward.term().witnesses());
+        assertEquals(!isFromBefore, steward.firm().counts(payment));
+    }
+
+    @Test
+    void aRestoredStewardCannotSignAForgottenTermAgain() {
+        gather();
+        Member.Backup backup = steward.backup();
+        Hash forgotten = steward.propose(ids(0), false);
+        steward.restore(backup);
+        gather(0, 5);
+
+        assertNotEquals(forgotten, steward.propose(ids(0), false));
     }
 
     private static List<Statement> ofKinds(Member member, Kind... kinds) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Drawn statements of each form that terms have brought. */
 class FormsOfOfficeTest {
-    private static final int FORMS = 11;
+    private static final int FORMS = 12;
 
     private final Club club = new Club(1, LedgerTerms.STANDARD.on(new Base(List.of(), List.of())));
     private final Author author = club.identity().author;
@@ -100,6 +100,10 @@ class FormsOfOfficeTest {
                         author.signOff(other, ids, flag, given), id -> new SignOff(id, self, other, ids, flag, needs));
             case 8 -> new Drawn(author.opening(other, ids, given), id -> new Opening(id, self, other, ids, needs));
             case 9 -> new Drawn(author.batch(ids, given), id -> new Fact.Batch(id, self, ids, given));
+            case 10 ->
+                new Drawn(
+                        author.dated(author.term(other, peers, flag, key, List.of(peer), given), number),
+                        id -> new Term(id, self, other, peers.getFirst(), peers, flag, key, List.of(peer), needs));
             default -> new Drawn(author.follow(other, number), id -> new Follow(id, self, other, number));
         };
     }

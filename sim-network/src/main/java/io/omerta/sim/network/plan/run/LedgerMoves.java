@@ -1,6 +1,5 @@
 package io.omerta.sim.network.plan.run;
 
-import java.util.Optional;
 import static io.omerta.sim.network.plan.run.PlanRun.done;
 import static io.omerta.sim.network.plan.run.PlanRun.failed;
 
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 

@@ -1,8 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
-import static java.util.Objects.requireNonNullElse;
-import java.util.stream.Collectors;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Tells each move, each new statement, and each change in an honest ledger. It only reads, and only between a node's inputs. */
 final class LedgerSteps {
@@ -67,7 +67,9 @@ final class LedgerSteps {
             boolean isNew = words.add(statement.kind(), statement.id());
             PeerId signer = statement.signer(fact);
             String verb = isNew && arena.members.node(signer) == node ? "signs " : "gets ";
-            (isNew ? steps : old).add(new Told(verb + words.title(fact, signer, arena.members.peer(node)), words.content(fact, signer)));
+            (isNew ? steps : old)
+                    .add(new Told(
+                            verb + words.title(fact, signer, arena.members.peer(node)), words.content(fact, signer)));
         }
         unread.clear();
         if (old.isEmpty() && steps.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.omerta.sim.network.plan.run;
 
-import java.util.OptionalLong;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
@@ -9,7 +8,6 @@ import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
-import io.omerta.sim.network.session.WatchedSessions;
 import io.omerta.sim.network.session.history.Ruling;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.WarningId;
@@ -22,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;

@@ -56,7 +56,8 @@ final class StatementWords {
         return members.name(signer) + " "
                 + switch (fact) {
                     case Fact.Payment payment ->
-                        "pays " + members.name(payment.payee()) + " " + credits(payment.amountMicros()) + place(payment);
+                        "pays " + members.name(payment.payee()) + " " + credits(payment.amountMicros())
+                                + place(payment);
                     case Fact.Lock lock ->
                         "locks " + credits(lock.amountMicros()) + " for " + members.name(lock.payee()) + place(lock);
                     case Fact.Repeat repeat -> "repeats " + name(repeat.origin().id()) + place(repeat);
@@ -68,7 +69,8 @@ final class StatementWords {
                     case Fact.Seal seal -> "seals " + all(seal.ids());
                     case Fact.Admission admission ->
                         "admits " + members.name(admission.member()) + " with " + credits(admission.grantMicros());
-                    case Fact.Addition sum -> "adds " + credits(sum.totalMicros()) + " for " + members.name(sum.member());
+                    case Fact.Addition sum ->
+                        "adds " + credits(sum.totalMicros()) + " for " + members.name(sum.member());
                     case Fact.Removal removal -> "removes " + members.name(removal.member());
                     case Fact.KeyChange _ -> "changes the network key";
                     case Fact.Roster list -> "lists " + peers(list.listed());

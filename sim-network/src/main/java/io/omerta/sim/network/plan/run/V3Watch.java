@@ -193,7 +193,9 @@ final class V3Watch {
 
     /** Whether a node has lost a payment or lock that was firm there. */
     boolean isLost(int node, Hash id) {
-        return entry(id).filter(entry -> entry.lostClockSeconds.containsKey(node)).isPresent();
+        return entry(id)
+                .filter(entry -> entry.lostClockSeconds.containsKey(node))
+                .isPresent();
     }
 
     /** The payment that pays for this one: itself, unless another has paid its request. */
