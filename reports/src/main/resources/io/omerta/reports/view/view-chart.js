@@ -57,7 +57,7 @@ var sequence = {
     const entries = [...ordered, ...(of.violation && isShown(of.violation) ? [of.violation] : [])].sort((a, b) => a.at - b.at);
     const top = new Map(entries.map((entry, place) => [entry, 18 + place * sequence.ROW]));
     const height = 22 + entries.length * sequence.ROW;
-    const width = sequence.LEFT + (lines.length + 2) * sequence.WIDE;
+    const width = sequence.LEFT + (lines.length + 3) * sequence.WIDE;
     const names = svg("svg", { width, height: 38, class: "names" });
     const picture = svg("svg", { width, height, role: "group" });
     const head = svg("marker", { id: "head", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 10, markerHeight: 10, markerUnits: "userSpaceOnUse", orient: "auto" });

@@ -59,6 +59,6 @@ final class PlanPlayback implements WatchedPlan.Listener, Playable.Playback {
 
     @Override
     public OptionalLong violatedNanos(String measured) {
-        return plan.lossNanos(measured);
+        return plan.lossNanos();
     }
 }

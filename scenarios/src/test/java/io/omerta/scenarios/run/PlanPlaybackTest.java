@@ -75,7 +75,8 @@ class PlanPlaybackTest {
         "l08-restored-steward, starts from a backup",
         "l13-restored-payer, signs repeat #1",
         "l14-absent-provider, signs top-up #1",
-        "l26-more-witnesses, signs sign-off for term #1"
+        "l26-more-witnesses, signs sign-off for term #1",
+        "l34-forgotten-admission, is not listed"
     })
     void watchingChangesNothingAndShowsNoLossWhereTheDefenceHolds(String file, String step) throws Exception {
         Scenario scenario = attack(file, 0);

@@ -110,7 +110,7 @@ class V3AppointmentsTest {
     }
 
     @Test
-    void aRestoredWitnessSignsOffAgainIfItsSignOffNamesWhatIsLost() throws IOException {
+    void aWitnessOwesNothingIfItsSignOffNamesWhatIsLost() throws IOException {
         PlanResult result =
                 run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-sign-off.yaml")));
 

@@ -325,10 +325,15 @@ public final class Judge {
      * What honest witnesses owe although everything has spread. Any of it is a fault of the protocol.
      *
      * @param history of an honest node
-     * @param honest the honest nodes that are there, follow the same steward and do not wait after a restore
+     * @param present the honest nodes that are there, follow the same steward and do not wait after a restore
      */
-    public static Optional<String> owed(History history, Collection<PeerId> honest) {
+    public static Optional<String> owed(History history, Collection<PeerId> present) {
         Terms terms = history.offices();
+        // A witness signs off once. If that names a statement whose last copy is lost, not everything can spread.
+        List<PeerId> honest = new ArrayList<>(present);
+        history.roll().terms().signOffsIn(terms.present()).stream()
+                .filter(signed -> !terms.signOffsIn(terms.present()).contains(signed))
+                .forEach(signed -> honest.remove(signed.witness()));
         boolean isOpened = history.members().steward().equals(terms.present().steward());
         for (Map.Entry<Fact, Obstacle> waiting : Obstacle.all(history).entrySet()) {
             Obstacle obstacle = waiting.getValue();

@@ -97,7 +97,7 @@ public final class LedgerNode {
         this.payer = new Payer(author, store, history, archive, () -> !isSilent);
         Steward steward = new Steward(author, store, history, archive, restore);
         duties.put(Role.PAYER, payer);
-        duties.put(Role.WITNESS, new Witness(author, store, history, restore));
+        duties.put(Role.WITNESS, new Witness(author, store, history, restore, steward));
         duties.put(Role.STEWARD, steward);
         this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
         this.provider = new Provider(

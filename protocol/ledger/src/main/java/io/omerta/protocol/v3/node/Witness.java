@@ -44,6 +44,7 @@ final class Witness implements Duty {
     private final Author author;
     private final History history;
     private final Restore restore;
+    private final Steward steward;
     private final Map<String, Long> times;
     private final Queue<Slot> changed;
     private final Set<Slot> owed = new LinkedHashSet<>();
@@ -53,10 +54,11 @@ final class Witness implements Duty {
     /** The name of the term in which it has acted last. */
     private @Nullable Hash term;
 
-    Witness(Author author, Store store, History history, Restore restore) {
+    Witness(Author author, Store store, History history, Restore restore, Steward steward) {
         this.author = author;
         this.history = history;
         this.restore = restore;
+        this.steward = steward;
         this.term = history.offices().present().name();
         this.times = store.summary("witness.times", Codec.TEXT, Codec.LONG);
         this.changed = new ArrayDeque<>(history.slots().unsealed());
@@ -96,7 +98,7 @@ final class Witness implements Duty {
         }
         if (haveOfficesChanged) {
             haveOfficesChanged = false;
-            serveOffice(publish);
+            serveOffice(publish, nowMillis);
             // If that has signed anything, the node calls again.
             if (haveOfficesChanged || owed.isEmpty()) {
                 return Millis.NEVER;
@@ -116,13 +118,15 @@ final class Witness implements Duty {
     }
 
     /** Only a steward or an owner can cause any of this, so it neither waits for the pause nor starts one. */
-    private void serveOffice(Consumer<Statement> publish) {
+    private void serveOffice(Consumer<Statement> publish, long nowMillis) {
         Terms terms = history.offices();
         Optional<Term> successor = terms.proposed().stream()
-                .max(Comparator.comparing(this::hasChosen)
-                        .thenComparingInt(next -> terms.signOffsFor(next.id()).size())
+                .max(Comparator.<Term>comparingInt(
+                                next -> terms.signOffsFor(next.id()).size())
                         .thenComparing(Term::id));
         if (successor.isPresent()) {
+            // A restored steward could seal nothing when it proposed the term.
+            steward.sealAhead(publish, nowMillis);
             signOff(successor.get(), publish);
             return;
         }
@@ -161,21 +165,15 @@ final class Witness implements Duty {
         }
     }
 
-    /** One that has come back after a restore without what it names counts nowhere, so the witness still owes one. */
+    /** By the roll, since after a restore its own sign-off may come back before what that names. */
     private boolean hasSignedOff() {
         for (Terms.Signed signed :
-                history.offices().signOffsIn(history.offices().present())) {
+                history.roll().terms().signOffsIn(history.offices().present())) {
             if (signed.witness().equals(author.id())) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Whether such a sign-off was for this term. */
-    private boolean hasChosen(Term next) {
-        return history.roll().terms().signOffsFor(next.id()).stream()
-                .anyMatch(signed -> signed.witness().equals(author.id()));
     }
 
     private boolean hasTestified(Fact statement) {

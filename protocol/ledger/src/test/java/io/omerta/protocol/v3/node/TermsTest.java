@@ -417,23 +417,50 @@ class TermsTest {
         assertTrue(payee.lists(late));
     }
 
-    @Test
-    void aRestoredWitnessSignsOffAgainForTheSameSuccessor() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredWitnessIsBoundByItsSignOffAlsoWithoutWhatThatNames(boolean isTermWhole) {
         Member witness = club.get(1);
         gather();
-        witness.run(node -> node.abstain(Set.of(Role.WITNESS), club.now()));
-        Statement one = steward.identity.author.term(
-                steward.term().id(), ids(0, 4, 5, 6), false, null, List.of(), Fact.Needs.NONE);
-        Statement other =
-                steward.identity.author.term(steward.term().id(), ids(0), false, null, List.of(), Fact.Needs.NONE);
-        Statement forgotten =
-                witness.identity.author.signOff(one.id(), List.of(Hash.ofWords(9, 9, 9, 9)), true, Fact.Needs.NONE);
-        Statement forOther = club.get(2).identity.author.signOff(other.id(), List.of(), true, Fact.Needs.NONE);
-        witness.tell(steward.id, List.of(one, other, forgotten, forOther));
+        List<Hash> lost = List.of(Hash.ofWords(9, 9, 9, 9));
+        Statement term = steward.identity.author.term(
+                steward.term().id(),
+                ids(0, 4, 5, 6),
+                false,
+                null,
+                List.of(),
+                new Fact.Needs(List.of(), isTermWhole ? List.of() : lost));
+        Statement forgotten = witness.identity.author.signOff(term.id(), lost, true, Fact.Needs.NONE);
+        witness.tell(steward.id, List.of(forgotten, term));
 
-        witness.run(node -> node.abstain(Set.of(), club.now()));
+        Hash payment = witness.pay(payee, 1);
+        witness.appoint(ids(1, 2, 3, 4), false);
+        club.run(Club.HOUR);
 
-        assertEquals(1, witness.history().offices().signOffsFor(one.id()).size());
+        assertFalse(witness.slots()
+                .hasTestified(witness.id, requireNonNull(witness.history().fact(payment))));
+        assertEquals(1, Clubs.count(witness, Kind.SIGN_OFF));
+    }
+
+    @Test
+    void aStewardThatHandsOverWhileItWaitsAfterARestoreSealsBeforeItSignsOff() {
+        steward.propose(ids(0), false);
+        club.run(2 * Millis.DAY);
+        club.get(1).pay(payee, 1);
+        club.run(Club.HOUR);
+        Hash payment = club.get(2).pay(payee, 1);
+        club.run(Club.HOUR);
+        Fact paid = requireNonNull(payee.history().fact(payment));
+        steward.restore(steward.backup());
+        gather(0, 1);
+        Hash term = steward.propose(ids(1), false);
+        club.get(1).run(node -> node.abstain(Set.of(Role.STEWARD), club.now()));
+        assertFalse(steward.slots().isSealed(paid));
+
+        gather(0, 1, 2, 3, 4, 5, 6);
+
+        assertEquals(term, payee.term().id());
+        assertTrue(payee.slots().isSealed(paid));
     }
 
     @Test
@@ -442,16 +469,14 @@ class TermsTest {
         club.run(2 * Millis.DAY);
         Member.Backup backup = steward.backup();
         Member relay = club.get(5);
-        gather(0, 6);
-        payee.pay(steward, 1);
-        club.run(Club.HOUR);
+        gather();
         steward.propose(ids(0), false);
-        // The steward's sign-off spreads without the payment that it names.
-        List<Statement> offices = ofKinds(steward, Kind.TERM, Kind.SIGN_OFF);
+        // The term spreads without the steward's sign-off.
+        List<Statement> offices = ofKind(steward, Kind.TERM);
         Stream.of(1, 2, 3, 5).forEach(index -> club.get(index).tell(club.identity().id, offices));
         gather(1, 2, 5);
         club.members.forEach(Member::dropOutsiders);
-        payee.tell(club.identity().id, ofKinds(relay, Kind.SIGN_OFF));
+        payee.tell(club.identity().id, ofKind(relay, Kind.SIGN_OFF));
         gather(0, 6);
         Statement paid = payee.submit(cheat.author.payment(null, payee.id, 90, club.now()));
         club.run(Club.HOUR);
@@ -507,9 +532,9 @@ class TermsTest {
         assertNotEquals(forgotten, steward.propose(ids(0), false));
     }
 
-    private static List<Statement> ofKinds(Member member, Kind... kinds) {
+    private static List<Statement> ofKind(Member member, Kind kind) {
         return PlainSums.statements(member).stream()
-                .filter(statement -> List.of(kinds).contains(statement.kind()))
+                .filter(statement -> statement.kind() == kind)
                 .toList();
     }
 
@@ -536,36 +561,21 @@ class TermsTest {
         assertEquals(0, steward.ledger().balanceMicros(accomplice));
     }
 
-    /** Each witness gets a handover back, with sign-offs that a restore has made them forget. */
-    private Hash remindOfHandover(List<Hash> money, List<Hash> testified) {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4})
+    void aHandoverWhoseSignOffsNameWhatIsLostEndsWithAnybodysForcedAppointment(int applicant) {
         Statement handover = steward.identity.author.term(
-                steward.term().id(), ids(1, 0, 2, 3), false, null, List.of(), new Fact.Needs(List.of(), money));
-        List<Statement> all = new ArrayList<>();
+                steward.term().id(), ids(1, 0, 2, 3), false, null, List.of(), Fact.Needs.NONE);
+        List<Statement> all = new ArrayList<>(List.of(handover));
         for (int witness = 0; witness < 4; witness++) {
-            all.add(club.get(witness).identity.author.signOff(handover.id(), testified, true, Fact.Needs.NONE));
+            all.add(club.get(witness)
+                    .identity
+                    .author
+                    .signOff(handover.id(), List.of(Hash.ofWords(9, 9, 9, 9)), true, Fact.Needs.NONE));
         }
-        all.add(handover);
         gather();
         club.members.forEach(member -> member.tell(steward.id, all));
         gather(0, 1, 2, 3, 4, 5, 6);
-        return handover.id();
-    }
-
-    @Test
-    void witnessesWhoseSignOffsNameWhatIsLostSignOffAgain() {
-        Hash handover = remindOfHandover(List.of(), List.of(Hash.ofWords(9, 9, 9, 9)));
-        Hash payment = club.get(5).pay(payee, 1);
-        club.run(Club.HOUR);
-
-        assertEquals(handover, payee.term().id());
-        assertFalse(payee.office().lags());
-        assertTrue(payee.firm().counts(payment));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 4})
-    void aHandoverThatNamesWhatIsLostEndsWithAnybodysForcedAppointment(int applicant) {
-        remindOfHandover(List.of(Hash.ofWords(9, 9, 9, 9)), List.of());
         assertTrue(payee.office().lags());
 
         appoint(club.get(applicant), ids(applicant), true);

@@ -34,12 +34,15 @@ final class LedgerSteps {
     private final Map<Place, String> standings = new LinkedHashMap<>();
     private final Map<Place, Long> lostNanos = new LinkedHashMap<>();
     private final Map<Integer, Hash> terms = new LinkedHashMap<>();
+    private final List<PeerId> firstListed;
+    private final Map<Integer, List<PeerId>> lists = new LinkedHashMap<>();
     private final Map<Integer, String> states = new LinkedHashMap<>();
 
     LedgerSteps(Arena arena, StatementWords words, WatchedPlan.Listener listener) {
         this.arena = arena;
         this.words = words;
         this.listener = listener;
+        this.firstListed = arena.members.peers(arena.challenge.listed());
     }
 
     void moved(int index, Move move) {
@@ -101,6 +104,14 @@ final class LedgerSteps {
         if (!term.id().equals(before) && (before != null || term.previous() != null)) {
             changes.add(term.previous() == null ? "back in the first term" : "in " + words.name(term.id()));
         }
+        List<PeerId> listed = history.roll().listed();
+        List<PeerId> wereListed = requireNonNullElse(lists.put(node, listed), firstListed);
+        listed.stream()
+                .filter(member -> !wereListed.contains(member))
+                .forEach(member -> changes.add(arena.members.name(member) + " is listed"));
+        wereListed.stream()
+                .filter(member -> !listed.contains(member))
+                .forEach(member -> changes.add(arena.members.name(member) + " is not listed"));
         List<String> losses = new ArrayList<>();
         for (Hash id : candidates) {
             Place place = new Place(node, id);

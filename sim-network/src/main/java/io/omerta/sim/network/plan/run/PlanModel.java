@@ -237,9 +237,9 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
     }
 
     @Override
-    public OptionalLong lossNanos(String measured) {
+    public OptionalLong lossNanos() {
         LedgerSteps steps = nodes.arena.watch.steps;
-        return steps != null && measured.startsWith(V3Audit.FIRM) ? steps.lossNanos() : OptionalLong.empty();
+        return steps == null ? OptionalLong.empty() : steps.lossNanos();
     }
 
     @Override

@@ -43,9 +43,6 @@ import java.util.stream.Stream;
 
 /** Compares what was really served, signed and firm with the ledgers at the end. No node's opinion of its own loss enters. */
 final class V3Audit {
-    /** Begins the text of a firm payment's loss. */
-    static final String FIRM = "a firm ";
-
     /** A risk that has counted for so long is released, and can be taken again. */
     private static final long RISK_SECONDS = 14L * MoneyTerms.DAY;
 
@@ -81,7 +78,7 @@ final class V3Audit {
                 boolean hasPaid = firm(entry).anyMatch(payment -> payment.micros() > 0);
                 add(
                         lostMicros(entry),
-                        FIRM + (hasPaid ? "payment has lost %s" : "lock no longer counts") + parties(entry.id),
+                        (hasPaid ? "a firm payment has lost %s" : "a firm lock no longer counts") + parties(entry.id),
                         firm(entry)
                                 .max(Comparator.comparingLong(FirmPayment::micros))
                                 .flatMap(ruling::explain));

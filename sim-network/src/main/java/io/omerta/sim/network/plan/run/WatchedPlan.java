@@ -28,6 +28,6 @@ public interface WatchedPlan extends WatchedSessions {
     /** Before the run begins. */
     void listen(Listener listener);
 
-    /** When a node first lost a firm payment for good, if that is the violation that a check has measured. */
-    OptionalLong lossNanos(String measured);
+    /** When a node first lost a firm payment for good. */
+    OptionalLong lossNanos();
 }

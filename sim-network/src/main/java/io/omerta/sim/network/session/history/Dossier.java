@@ -61,6 +61,9 @@ public final class Dossier {
     /** By term: what the honest steward that proposed it held as decided, and so had to seal. */
     private final Map<Hash, Set<Hash>> toSeal = new LinkedHashMap<>();
 
+    /** Those of them that had no seal then. */
+    private final Set<Hash> leftUnsealed = new LinkedHashSet<>();
+
     /** By statement: the terms whose stewards a successor had pinned when a node held it as decided. */
     private final Map<Hash, List<Term>> pinnedBefore = new LinkedHashMap<>();
 
@@ -88,6 +91,7 @@ public final class Dossier {
                     && term.key() == null
                     && !term.isForced()
                     && honestNode.applyAsInt(term.signer()) == node) {
+                Judge.unsealedDecisions(history).forEach(decision -> leftUnsealed.add(decision.statement()));
                 toSeal.put(
                         term.id(),
                         Judge.decisions(history).stream()
@@ -206,7 +210,8 @@ public final class Dossier {
         if (cause != Cause.STEWARD) {
             return termsUntilSealed(statement, end);
         }
-        boolean lacksSeal = end.fact(statement) instanceof Fact.Candidate
+        boolean lacksSeal = leftUnsealed.contains(statement)
+                && end.fact(statement) instanceof Fact.Candidate
                 && statements.values().stream()
                         .noneMatch(copies -> copies.fact() instanceof Seal seal
                                 && honestNode.applyAsInt(seal.steward()) >= 0
@@ -258,6 +263,17 @@ public final class Dossier {
         List<PeerId> able = honest.filter(peer -> !ledger.apply(peer).office().isRestoring()
                         && ledger.apply(peer).history().members().equals(history.members()))
                 .toList();
-        return Judge.owed(history, able);
+        // The judge takes what a sign-off lacks for lost, which it is not if another node has it.
+        Term present = history.offices().present();
+        int signOffs = history.offices().signOffsIn(present).size();
+        return able.stream()
+                        .anyMatch(peer -> ledger.apply(peer)
+                                        .history()
+                                        .offices()
+                                        .signOffsIn(present)
+                                        .size()
+                                > signOffs)
+                ? Optional.of("a sign-off counts at some honest nodes only")
+                : Judge.owed(history, able);
     }
 }
