@@ -19,8 +19,8 @@ final class FaultOptions {
             split = ",",
             description =
                     "Kinds of fault to inject, each at most N times per run, such as crash=1,duplicate. Default kinds: crash (restart"
-                            + " without volatile state), partition, pause, clog, slow, loss, duplicate, reorder, clock, and outside"
-                            + " sessions delay-message, drop-message, duplicate-message, disk. Only if named:"
+                            + " without volatile state), partition, pause, clog, slow, loss, duplicate, reorder, clock,"
+                            + " delay-message, drop-message, duplicate-message, disk. Only if named:"
                             + " crash-stop, disk-loss, drift. Or: none.")
     private List<String> kinds = new ArrayList<>();
 
@@ -28,7 +28,7 @@ final class FaultOptions {
             names = "--max-faults",
             paramLabel = "N",
             description =
-                    "Faults per run, of all kinds together (default: no limit; with --faults or in sessions 3, or as many as are listed).")
+                    "Faults per run, of all kinds together (default: no limit; with --faults 3, or as many as are listed).")
     private @Nullable Integer total;
 
     @Option(

@@ -1,5 +1,6 @@
 package io.omerta.cli.hunt;
 
+import io.omerta.cli.options.ThreadCount;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -74,8 +75,15 @@ public final class HuntCommand implements Callable<Integer> {
 
     @Option(
             names = "--unguided",
-            description = "Draw the same kinds of fault without regard to what earlier runs showed, as a baseline.")
+            description = "Draw each run afresh, and vary none that showed something new; a baseline.")
     private boolean isUnguided;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            converter = ThreadCount.class,
+            description = "Parallel runs of the search (default: one per core). With --runs, results do not depend on it.")
+    private int threads = Runtime.getRuntime().availableProcessors();
 
     @Mixin
     private FaultOptions faultOptions = new FaultOptions();
@@ -98,16 +106,9 @@ public final class HuntCommand implements Callable<Integer> {
         refuse(scenario);
         faults = faultOptions.model(scenario);
         if (Hunt.injectsFaults(scenario)) {
-            terminal.err().println("faults: " + Hunt.describe(scenario, faults(scenario)));
+            terminal.err().println("faults: " + Hunt.describe(faults(scenario)));
         }
         UnusedSettings.of(scenario).forEach(terminal.err()::println);
-        if (scenario.swarm() != null
-                || scenario.variants().stream().anyMatch(each -> each.scenario().swarm() != null)) {
-            terminal.err()
-                    .println(Warnings.note(
-                            "the fuzzer ignores \"swarm\" and starts from the scenario as written; to fuzz other values,"
-                                    + " make them variants"));
-        }
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal);
                 HuntTries tries = new HuntTries(tries(scenario), scenario)) {
@@ -167,7 +168,7 @@ public final class HuntCommand implements Callable<Integer> {
             tries.add(variant, draft, trial);
             progress.update(() -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
         };
-        Trials trials = new Trials(budget);
+        Trials trials = new Trials(budget, threads);
         Hunt.Result result = isUnguided
                 ? Hunt.runUnguided(scenario, new TreeSet<>(known), faults, trials, watcher)
                 : Hunt.run(scenario, new TreeSet<>(known), faults, trials, watcher);
@@ -186,6 +187,10 @@ public final class HuntCommand implements Callable<Integer> {
                     + " did not finish, so their violations are unknown: a run is aborted if it grows far longer"
                     + " than the fault-free one, as in a message storm, or if a program's check at the end runs out of time. They are marked inconclusive in "
                     + tries.file()));
+        }
+        if (result.failing() == null) {
+            ruleNotes(result, budget.runs())
+                    .forEach(note -> progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + note)));
         }
         long withoutVerdict = result.unjudged();
         for (InconclusiveChecks.Tally tally : trials.inconclusive()) {
@@ -212,6 +217,19 @@ public final class HuntCommand implements Callable<Integer> {
         }
         undecided |= isInconclusive;
         return new Prey(result, budget.runs(), nanos, isInconclusive);
+    }
+
+    private static List<String> ruleNotes(Hunt.Result result, long made) {
+        List<String> notes = new ArrayList<>();
+        if (result.endless() > 0) {
+            notes.add("in " + result.endless() + " of " + FoundFile.runs(made) + " a rule kept firing, and was stopped after "
+                    + Hunt.RULE_FIRINGS_MAX + " faults; these runs were judged with those faults. --max-faults sets a lower limit");
+        }
+        if (result.unrepeated() > 0) {
+            notes.add(result.unrepeated() + " of " + FoundFile.runs(made) + " had a violation that the same faults did not cause again"
+                    + " when they were written into the scenario, so it is no finding; raise --budget or --runs to look further");
+        }
+        return notes;
     }
 
     /** Why a search has not tried its faults, and what would; empty if it has. */

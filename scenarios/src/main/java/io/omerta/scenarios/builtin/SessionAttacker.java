@@ -23,11 +23,6 @@ record SessionAttacker(SessionsSpec spec, Scenario scenario) implements RuleKeys
     private static final FaultBound BOUND = new FaultBound(TimeUnit.MINUTES.toNanos(9), "a search of sessions");
 
     @Override
-    public Faults faults() {
-        return Faults.RANDOM;
-    }
-
-    @Override
     public Optional<FaultBound> faultBound() {
         return Optional.of(BOUND);
     }

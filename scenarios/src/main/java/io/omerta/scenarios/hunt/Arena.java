@@ -2,14 +2,18 @@ package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.scenarios.workload.Attacker;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.client.ClientsSpec;
-import io.omerta.sim.schema.text.Resolved;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelector;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -17,52 +21,82 @@ import java.util.stream.IntStream;
  *
  * @param servers the nodes from this number on are ready-made clients
  * @param cuttable partitions cut only the nodes below this number
- * @param endNanos no fault begins later
- * @param healedNanos no effect of a fault lasts longer
+ * @param endNanos faults begin and end before this
+ * @param healedNanos nothing that they have delayed is under way for longer
+ * @param spanNanos the longest time for which one rule may disturb the network
+ * @param busyNanos until when work begins, if that is early in the run; else 0
+ * @param delayNanos the usual delay of a message
+ * @param busiest servers that take part; in a large network, one that is picked blindly would mostly be a bystander
  */
-record Arena(NetworkModel.Nodes nodes, int servers, int cuttable, long endNanos, long healedNanos) {
-    /** @param wholeNanos how long the undisturbed run lasts */
-    static Arena of(Scenario scenario, long wholeNanos, FaultModel model) {
-        NetworkModel.Nodes nodes = scenario.mesh().network().nodes();
-        ClientsSpec clients = ClientsSpec.of(scenario.mesh().workload());
+record Arena(
+        NetworkModel.Nodes nodes,
+        int servers,
+        int cuttable,
+        long endNanos,
+        long healedNanos,
+        long spanNanos,
+        long busyNanos,
+        long delayNanos,
+        List<Integer> busiest) {
+    /** In a network up to this size, every node is taken to matter. */
+    static final int FEW_NODES = 30;
+
+    /** About as many as two sessions have. */
+    private static final int BUSIEST = 14;
+
+    /**
+     * @param wholeNanos how long the undisturbed run lasts
+     * @param steps of that run
+     */
+    static Arena of(Scenario scenario, FaultModel model, long wholeNanos, RunSteps steps) {
+        Subject.Mesh mesh = scenario.mesh();
+        ClientsSpec clients = ClientsSpec.of(mesh.workload());
         Long duration = scenario.durationNanos();
-        if (clients != null) {
-            long busy = clients.operations() == null
-                    ? clients.untilNanos()
-                    : clients.operations().stream()
-                                    .mapToLong(ClientsSpec.Planned::atNanos)
-                                    .max()
-                                    .orElse(0)
-                            + clients.timeoutNanos();
-            // The last phase must fit between the faults and the end.
-            long healed = Math.min(
-                    model.healedNanos(),
-                    duration == null
-                            ? Long.MAX_VALUE
-                            : Math.max(
-                                    Math.min(busy, duration),
-                                    duration - clients.settleNanos() - 2 * clients.timeoutNanos()));
-            return new Arena(
-                    nodes,
-                    clients.servers(nodes.count()),
-                    cuttable(scenario),
-                    Math.max(1, Math.min(busy, healed)),
-                    healed);
-        }
         // With faults a run may go on to timeouts that the undisturbed one never reaches.
         long end = Objects.requireNonNullElse(duration, wholeNanos);
+        long healed = model.healedNanos();
+        if (clients != null) {
+            end = clients.operations() == null
+                    ? clients.untilNanos()
+                    : clients.operations().stream().mapToLong(ClientsSpec.Planned::atNanos).max().orElse(0)
+                            + clients.timeoutNanos();
+        }
+        // A last phase must fit between the faults and the end.
+        if (clients != null && duration != null) {
+            long lastPhase = clients.settleNanos() + 2 * clients.timeoutNanos();
+            healed = Math.min(healed, Math.max(Math.min(end, duration), duration - lastPhase));
+        }
+        if (mesh.recovery() != null && duration != null) {
+            long own = healedAt(mesh.faults());
+            healed = Math.min(healed, own + (duration - mesh.recovery().healedNanos()) / 2);
+        }
+        end = Math.max(1, Math.min(end, healed));
+        Attacker attacker = Attacker.of(scenario);
+        int servers = servers(scenario);
         return new Arena(
-                nodes,
-                nodes.count(),
-                nodes.count(),
-                Math.max(1, Math.min(end, model.healedNanos())),
-                model.healedNanos());
+                mesh.network().nodes(),
+                servers,
+                cuttable(scenario),
+                end,
+                healed,
+                attacker.faultBound().map(Attacker.FaultBound::nanos).orElse(end),
+                Math.min(end, attacker.busyNanos(wholeNanos)),
+                Math.max(1, Math.min(end / 20, Math.max(VirtualTime.MICROSECOND, steps.delayNanos()))),
+                servers > FEW_NODES ? steps.busiest(BUSIEST) : IntStream.range(0, servers).boxed().toList());
     }
 
-    static int cuttable(Scenario scenario) {
+    static long healedAt(List<Fault> faults) {
+        return faults.stream().mapToLong(Fault::healedAt).max().orElse(0);
+    }
+
+    static int servers(Scenario scenario) {
         int nodes = scenario.mesh().network().nodes().count();
         ClientsSpec clients = ClientsSpec.of(scenario.mesh().workload());
-        return clients != null && ProgramSpec.hasDialect(scenario) ? clients.servers(nodes) : nodes;
+        return clients == null ? nodes : clients.servers(nodes);
+    }
+
+    private static int cuttable(Scenario scenario) {
+        return ProgramSpec.hasDialect(scenario) ? servers(scenario) : scenario.mesh().network().nodes().count();
     }
 
     /** The kinds of fault that a scenario's nodes are expected to survive, unless a user names others. */
@@ -75,27 +109,39 @@ record Arena(NetworkModel.Nodes nodes, int servers, int cuttable, long endNanos,
                 : EnumSet.of(FaultKind.DELAY_MESSAGE);
     }
 
-    /** As YAML, the group of a partition that faces some nodes. */
-    static String others(NetworkModel.Nodes nodes, int cuttable, Set<Integer> side) {
-        List<String> rest = IntStream.range(0, cuttable == nodes.count() ? 0 : cuttable)
-                .filter(node -> !side.contains(node))
-                .mapToObj(node -> Resolved.quote(nodes.id(node)))
-                .toList();
-        return rest.isEmpty() ? "others" : rest.toString();
+    /** The longest fault. */
+    long longestNanos() {
+        return Math.max(1, Math.min(endNanos / 2, spanNanos));
     }
 
-    /** As YAML. */
-    String id(int node) {
-        return Resolved.quote(nodes.id(node));
+    /** The longest delay of a message by chance. */
+    long latestNanos() {
+        return Math.max(1, longestNanos() / 3);
     }
 
-    /** As YAML. */
-    String ids(IntStream some) {
-        return some.mapToObj(this::id).collect(Collectors.joining(", ", "[", "]"));
+    /**
+     * The latest end of the faults of a rule.
+     *
+     * @param fromNanos when its first fault begins
+     * @param lingerNanos for how long a fault's effect outlasts it
+     */
+    long deadline(FaultKind kind, long fromNanos, long lingerNanos) {
+        boolean isBounded = spanNanos < endNanos && !kind.isCrash() && kind != FaultKind.CLOCK;
+        long healed = isBounded ? Math.min(healedNanos, fromNanos + spanNanos) : healedNanos;
+        return Math.min(endNanos, healed - lingerNanos);
     }
 
-    /** As YAML. */
-    String allServers() {
-        return servers == nodes.count() ? "all" : ids(IntStream.range(0, servers));
+    NodeSelector select(Collection<Integer> some) {
+        return some.size() == nodes.count() && some.size() > 1
+                ? new NodeSelector.All()
+                : new NodeSelector.Ids(some.stream().map(nodes::id).toList());
+    }
+
+    NodeSelector one(int node) {
+        return select(List.of(node));
+    }
+
+    NodeSelector allServers() {
+        return select(IntStream.range(0, servers).boxed().toList());
     }
 }

@@ -31,8 +31,17 @@ public final class Budget {
         if (isSpent()) {
             return false;
         }
-        runs++;
+        count();
         return true;
+    }
+
+    /** Counts a run that began while there was one left. */
+    void count() {
+        runs++;
+    }
+
+    long left() {
+        return mostRuns - runs;
     }
 
     public boolean isSpent() {

@@ -5,6 +5,7 @@ import io.omerta.sim.schema.Dimension;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.List;
 
 /** Draws the numbers of faults, and writes them with few digits, since people read them in a finding. */
 record FaultDraws(RandomStream stream) {
@@ -14,20 +15,41 @@ record FaultDraws(RandomStream stream) {
         return stream.nextBernoulli(probability);
     }
 
-    /** Uniform in its logarithm. */
+    <T> T oneOf(List<T> options) {
+        return options.get(stream.nextInt(options.size()));
+    }
+
+    /** Uniform in its logarithm, so that one of a protocol's timeouts is as likely to be met as another. Never above {@code most}. */
     double between(double least, double most) {
-        return least * StrictMath.pow(Math.max(1, most / least), stream.nextDouble());
+        return scaled(least, most, stream.nextDouble());
+    }
+
+    long nanos(double least, double most) {
+        return rounded(between(least, most));
+    }
+
+    /** The same with more weight on long times. */
+    long longer(double least, double most) {
+        return rounded(scaled(least, most, StrictMath.sqrt(stream.nextDouble())));
+    }
+
+    double share(double least, double most) {
+        return roundedShare(between(least, most));
+    }
+
+    private static double scaled(double least, double most, double part) {
+        return least >= most ? most : least * StrictMath.pow(most / least, part);
     }
 
     static long rounded(double nanos) {
         return Math.max(1, BigDecimal.valueOf((long) nanos).round(TWO_DIGITS).longValue());
     }
 
-    static String text(long nanos) {
-        return Dimension.DURATION.format(nanos);
+    static double roundedShare(double share) {
+        return BigDecimal.valueOf(share).round(TWO_DIGITS).doubleValue();
     }
 
-    static String text(double share) {
-        return BigDecimal.valueOf(share).round(TWO_DIGITS).toPlainString();
+    static String text(long nanos) {
+        return Dimension.DURATION.format(nanos);
     }
 }

@@ -1,6 +1,9 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.network.fault.ChosenFault;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelector;
+import java.util.List;
 import java.util.Locale;
 
 /** The kinds of fault that the fuzzer can inject. */
@@ -33,11 +36,6 @@ enum FaultKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether the messages that it delays can arrive after it has ended. */
-    boolean lingers() {
-        return this == SLOW || this == REORDER || this == DELAY_MESSAGE || this == DUPLICATE_MESSAGE || this == DISK;
-    }
-
     boolean isCrash() {
         return this == CRASH || this == CRASH_STOP || this == DISK_LOSS;
     }
@@ -47,32 +45,23 @@ enum FaultKind {
         return this == DELAY_MESSAGE || this == DROP_MESSAGE || this == DUPLICATE_MESSAGE;
     }
 
-    /** Whether {@link SwarmSearch} injects it unasked. Plans and sessions have it only if it is named. */
-    boolean isOfSwarm() {
+    /** Whether a plan has it only if it is named. */
+    boolean isBeyondPlans() {
         return isOfMessage() || this == DISK;
-    }
-
-    /** The keys that say where and how much for a kind {@linkplain #isOfSwarm of the swarm}. */
-    String tail(String nodes, String delay) {
-        return this == DISK
-                ? ", nodes: " + nodes + ", flush_time: " + delay
-                : ", to: " + nodes + (this == DROP_MESSAGE ? "" : ", delay: " + delay);
     }
 
     /** The others break assumptions that many correct protocols make, so they have to be asked for. */
     boolean isDefault() {
-        return this != CRASH_STOP && this != DISK_LOSS && this != DRIFT && !isOfSwarm();
+        return this != CRASH_STOP && this != DISK_LOSS && this != DRIFT && !isBeyondPlans();
     }
 
-    /** The beginning of a fault's YAML, up to the keys that say where and how much. */
-    String head(String at, String duration) {
-        return "{type: " + (isCrash() ? "crash" : this == DRIFT ? "clock" : word()) + ", at: " + at
-                + (this == CRASH_STOP ? "" : ", duration: " + duration)
-                + (this == DISK_LOSS ? ", lose_durable_state: true" : "");
-    }
-
-    /** The value of {@code drift_ppm} for {@link #DRIFT}. */
-    static int drawDriftPpm(RandomStream stream) {
-        return (stream.nextBoolean() ? 1 : -1) * 10_000 * (1 + stream.nextInt(50));
+    /** A fault of a kind that {@linkplain #isOfMessage strikes messages}. */
+    Fault ofMessages(long at, long duration, NodeSelector from, NodeSelector to, List<String> types, ChosenFault.Choice choice, ChosenFault.Delay delay) {
+        return switch (this) {
+            case DELAY_MESSAGE -> new ChosenFault.DelayMessage(at, duration, from, to, types, choice, delay);
+            case DUPLICATE_MESSAGE -> new ChosenFault.DuplicateMessage(at, duration, from, to, types, choice, delay);
+            case DROP_MESSAGE -> new ChosenFault.DropMessage(at, duration, from, to, types, choice);
+            default -> throw new IllegalStateException(word() + " strikes nodes, not messages");
+        };
     }
 }

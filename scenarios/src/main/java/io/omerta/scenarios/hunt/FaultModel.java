@@ -31,11 +31,12 @@ public final class FaultModel {
     /** Up to three faults of the default kinds, at any time. */
     public static final FaultModel DEFAULT = of(List.of(), null, null);
 
+    static final FaultModel NONE = of(List.of("none"), null, null);
+
     private final Map<FaultKind, Integer> limits;
     private final int total;
     private final long healedNanos;
     private final Given given;
-    private final boolean isWidened;
 
     /** What the user has said. */
     private record Given(boolean kinds, boolean total) {}
@@ -48,14 +49,12 @@ public final class FaultModel {
             int total,
             long healedNanos,
             Given given,
-            boolean isWidened,
             Set<FaultKind> unasked) {
         this.unasked = unasked;
         this.limits = limits;
         this.total = total;
         this.healedNanos = healedNanos;
         this.given = given;
-        this.isWidened = isWidened;
     }
 
     /**
@@ -85,18 +84,17 @@ public final class FaultModel {
                 most,
                 healedNanos == null ? NEVER : healedNanos,
                 new Given(!kinds.isEmpty(), total != null),
-                false,
                 EnumSet.allOf(FaultKind.class));
     }
 
-    /** As {@link SwarmSearch} reads it: its own kinds too, unless kinds are named; and any number, unless either is given. */
+    /** As a hunt reads it: the kinds beyond plans too, unless kinds are named; and any number, unless either is given. */
     FaultModel widened() {
         Map<FaultKind, Integer> all = new EnumMap<>(limits);
         Stream.of(FaultKind.values())
-                .filter(kind -> kind.isOfSwarm() && !given.kinds() && unasked.contains(kind))
+                .filter(kind -> kind.isBeyondPlans() && !given.kinds() && unasked.contains(kind))
                 .forEach(kind -> all.put(kind, UNLIMITED));
         return new FaultModel(
-                all, given.kinds() || given.total() ? total : UNLIMITED, healedNanos, given, true, unasked);
+                all, given.kinds() || given.total() ? total : UNLIMITED, healedNanos, given, unasked);
     }
 
     /** The same with only some of the default kinds, unless kinds are named. */
@@ -104,16 +102,12 @@ public final class FaultModel {
         Map<FaultKind, Integer> kept = new EnumMap<>(FaultKind.class);
         kept.putAll(limits);
         kept.keySet().removeIf(kind -> !given.kinds() && !kinds.contains(kind));
-        return new FaultModel(kept, total, healedNanos, given, isWidened, kinds);
+        return new FaultModel(kept, total, healedNanos, given, kinds);
     }
 
     /** Another model for the same workload. */
     FaultModel replacedBy(FaultModel other) {
         return other.usually(unasked);
-    }
-
-    boolean isWidened() {
-        return isWidened;
     }
 
     /** Whether a run may have any number of faults. */
@@ -176,11 +170,6 @@ public final class FaultModel {
 
     int total() {
         return total;
-    }
-
-    /** The longest duration, and also the longest delay, with which a fault that begins at a time has healed in time. */
-    long roomNanos(FaultKind kind, long atNanos) {
-        return (healedNanos - atNanos) / (kind.lingers() ? 2 : 1);
     }
 
     long healedNanos() {

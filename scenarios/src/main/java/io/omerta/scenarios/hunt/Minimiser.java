@@ -124,7 +124,8 @@ public final class Minimiser {
                 ? new ScheduleMinimiser(minimiser.new Least(), faults, isModelStated)
                 : null;
         if (schedule != null) {
-            schedule.begin(!minimiser.keepsWork && minimiser.attacker.faults() == Attacker.Faults.AIMED);
+            // A workload that bounds its faults needs time after them, which a shorter run would lack.
+            schedule.begin(!minimiser.keepsWork && minimiser.attacker.faults() == Attacker.Faults.AIMED && minimiser.attacker.faultBound().isEmpty());
         }
         while (!trials.budget().isSpent()) {
             ScenarioDraft before = minimiser.least.draft();

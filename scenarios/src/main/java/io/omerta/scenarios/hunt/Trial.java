@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param violated verdicts, properties of all runs before expectations
  * @param events that were executed
- * @param trace SHA-256 that identifies the run, "" for one that failed
+ * @param trace SHA-256 that identifies the run, "" for one that failed, or that rules reacted to
  * @param endNanos virtual time at the end
  * @param coverage what happened of all that can
  * @param metrics by name
@@ -87,6 +89,16 @@ public record Trial(
                 .orElse(null);
     }
 
+    /** The violations of some properties. */
+    List<Violation> violated(Predicate<String> counts) {
+        return violated.stream().filter(each -> counts.test(each.id())).toList();
+    }
+
+    /** For a run whose events no scenario repeats exactly. */
+    Trial withoutTrace() {
+        return new Trial(violated, events, "", endNanos, coverage, metrics, isOutOfTime, tables, notices, inconclusive);
+    }
+
     /**
      * Runs a scenario.
      *
@@ -101,6 +113,18 @@ public record Trial(
 
     /** The same with somebody watching. */
     static @Nullable Trial of(
+            Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
+        return of(context -> ScenarioRun.run(scenario, context), scenario, mostEvents, isOver, watch);
+    }
+
+    /** The same for a scenario that differs from one that has been run only in its seed, faults or moves. */
+    static @Nullable Trial ofChecked(
+            Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
+        return of(context -> ScenarioRun.runChecked(scenario, context), scenario, mostEvents, isOver, watch);
+    }
+
+    private static @Nullable Trial of(
+            Function<RunContext, RunOutcome> runner,
             Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
         CancellationToken tooLong = new CancellationToken();
         AtomicLong executed = new AtomicLong();
@@ -143,7 +167,7 @@ public record Trial(
                 });
         RunOutcome outcome;
         try {
-            outcome = ScenarioRun.run(scenario, context);
+            outcome = runner.apply(context);
         } catch (FailedRun | OutOfMemoryError failure) {
             if (HeapWatch.lacksMemory(failure)) {
                 throw new InconclusiveRun("a run ran out of memory; " + HeapWatch.remedy(), failure);

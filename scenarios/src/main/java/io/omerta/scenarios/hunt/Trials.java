@@ -12,8 +12,29 @@ public final class Trials {
     private final Budget budget;
     private final InconclusiveChecks inconclusive = new InconclusiveChecks();
 
+    private final int threads;
+
+    /** One run at a time. */
     public Trials(Budget budget) {
+        this(budget, 1);
+    }
+
+    /** @param threads how many runs a search makes at once; its result does not depend on that */
+    public Trials(Budget budget, int threads) {
         this.budget = budget;
+        this.threads = threads;
+    }
+
+    int threads() {
+        return threads;
+    }
+
+    /** Counts a run that was made elsewhere; null for one without a result. */
+    void count(@Nullable Trial trial) {
+        budget.count();
+        if (trial != null) {
+            inconclusive.add(trial);
+        }
     }
 
     /** Of all runs so far. */

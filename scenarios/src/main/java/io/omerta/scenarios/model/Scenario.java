@@ -68,25 +68,31 @@ public record Scenario(
 
     /** The same about something else; its text does not know. */
     public Scenario with(Subject other) {
-        return with(other, resolvedYaml, variants, swarm);
+        return with(seed, other, resolvedYaml, variants, swarm);
+    }
+
+    /** The same with another seed; its text does not know. */
+    @API(status = API.Status.INTERNAL)
+    public Scenario withSeed(long other) {
+        return with(other, subject, resolvedYaml, variants, swarm);
     }
 
     /** The same with other variants and another swarm; its text does not know. */
     @API(status = API.Status.INTERNAL)
     public Scenario with(List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
-        return with(subject, resolvedYaml, otherVariants, otherSwarm);
+        return with(seed, subject, resolvedYaml, otherVariants, otherSwarm);
     }
 
     Scenario withText(String text) {
-        return with(subject, text, variants, swarm);
+        return with(seed, subject, text, variants, swarm);
     }
 
-    private Scenario with(Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
+    private Scenario with(long otherSeed, Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
         return new Scenario(
                 name,
                 title,
                 description,
-                seed,
+                otherSeed,
                 replications,
                 precision,
                 confidence,

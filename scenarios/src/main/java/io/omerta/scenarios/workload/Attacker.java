@@ -20,7 +20,7 @@ public interface Attacker {
         NONE,
         /** At random times, beside the moves. */
         RANDOM,
-        /** Mostly aimed at the steps of earlier runs. */
+        /** Mostly when a node takes a certain step. */
         AIMED
     }
 

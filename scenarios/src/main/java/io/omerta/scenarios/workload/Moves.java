@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** The moves that one search chooses from. For each run it takes one option of each choice, and it varies the runs that told most. */
+/** The moves that one search chooses from. For each run it takes one option of each choice, and it varies the runs that showed something new. */
 @API(status = API.Status.STABLE)
 public interface Moves {
     Moves NONE = adding("", List.of());
 
     /**
-     * What moves are drawn for. In a large network, the names of nodes are placeholders, which the fuzzer replaces in the chosen options.
+     * What moves are drawn for. In a large network, the nodes are those that were busiest in the undisturbed run.
      *
      * @param nodes the names that a move may use
      * @param controlled the nodes that may lie
@@ -29,7 +29,7 @@ public interface Moves {
     /** @param chosen one option of each choice */
     List<ScenarioChange> changes(List<String> chosen);
 
-    /** Runs with fresh draws for each that varies an earlier one. For moves that matter without taking rare transitions. */
+    /** Further runs with fresh draws for each that varies an earlier one. For moves that matter without taking rare transitions. */
     default int freshRuns() {
         return 0;
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * How many runs {@code omerta hunt} needs for planted bugs, with and without guidance: {@code .ci/bench bugs FOLDER [key=value ...]}.
+ * How many runs {@code omerta hunt} needs for planted bugs, with and without feedback: {@code .ci/bench bugs FOLDER [key=value ...]}.
  * Each scenario in the folder is a model. Its variant {@code correct} has no bug, and every other variant has one.
  *
  * <pre>
@@ -149,7 +149,7 @@ public final class BugBenchmark {
 
     private static boolean holds(Scenario correct, Failing found) {
         var draft = FirstFailure.alone(correct);
-        for (String key : List.of("seed", "faults", "workload.liars")) {
+        for (String key : List.of("seed", "faults", "workload.liars", "workload.clients")) {
             String yaml = found.draft().yaml(key);
             draft = yaml == null ? draft : draft.with(key, yaml);
         }

@@ -47,6 +47,13 @@ final class LateMessages implements NodeLifecycle {
             endpoints.drop(kind, to, payload, envelope, DropReason.LOSS);
             return true;
         }
+        Triggers.Kept kept = isReliable || fate.delayNanos() > 0 ? null : triggers.keep(from, to, kind.traffic.kind());
+        if (kept != null) {
+            Object late = kept.isCopy() ? endpoints.duplicate(kind, from, to, payload, body) : body;
+            long handle = kernel.schedule(kept.untilNanos(), EventKernel.CONTROL, kind.delivery, to, payload, envelope, sentAt, late);
+            kept.release().accept(nanos -> kernel.move(handle, kind.delivery, nanos, kind.delivery));
+            return !kept.isCopy();
+        }
         Deque<Late> ahead = isReliable ? connections.get(key(to, from)) : null;
         long dueNanos = Math.max(
                 after(fate.delayNanos()), ahead == null ? 0 : ahead.getLast().dueNanos());

@@ -110,6 +110,35 @@ public final class FaultInjector {
         }
     }
 
+    /**
+     * Begins a partition or a fault of nodes now, whatever its times; for a search whose faults react to the run. Call it in a control
+     * event, in a run that has {@linkplain #schedule scheduled} some fault.
+     *
+     * @return ends it
+     */
+    @API(status = API.Status.INTERNAL)
+    public Runnable beginNow(Fault fault) {
+        RandomStream stream = streams.stream("fault.nodes.now");
+        if (fault instanceof Fault.Partition partition) {
+            ActivePartition active = groups(partition, stream);
+            cut(partition, active);
+            return () -> conditions.end(active);
+        }
+        NodeFault atNodes = (NodeFault) fault;
+        BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+        atNodes.begin(nodes, conditions, control);
+        return () -> atNodes.end(nodes, conditions, control);
+    }
+
+    private void cut(Fault.Partition partition, ActivePartition active) {
+        conditions.begin(active);
+        if (partition.inFlight() == InFlight.DROP) {
+            control.dropCutInFlight(active::blocks);
+        } else {
+            control.cut(active::blocks);
+        }
+    }
+
     private void arm(ChosenFault fault, int number, RandomStream stream) {
         BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
         BitSet from = fault instanceof ChosenFault.OfMessages messages
@@ -182,12 +211,7 @@ public final class FaultInjector {
                 return;
             }
             begun.merge(partition.getClass().getSimpleName(), 1L, Long::sum);
-            conditions.begin(active);
-            if (partition.inFlight() == InFlight.DROP) {
-                control.dropCutInFlight(active::blocks);
-            } else {
-                control.cut(active::blocks);
-            }
+            cut(partition, active);
             long opens = period == 0 || period / 2 > end - at ? end : at + period / 2;
             endlessFlaps += endless;
             scheduleUnlessNever(opens, "Partition opens", () -> {

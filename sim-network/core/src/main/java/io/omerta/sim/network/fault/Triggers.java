@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the messages and steps of a run for its {@linkplain ChosenFault chosen faults}, and lets those strike. */
 public final class Triggers {
@@ -20,6 +22,7 @@ public final class Triggers {
     private final List<Armed> atArrivals = new ArrayList<>(0);
     private final List<Armed> atSteps = new ArrayList<>(0);
     private final List<Observer> observers = new ArrayList<>(0);
+    private @Nullable Keeper keeper;
     private boolean isIdle = true;
 
     /** See {@link Conditions#setFirstClient}. */
@@ -52,6 +55,21 @@ public final class Triggers {
     public record Fate(boolean isLost, long delayNanos, List<Long> copies) {
         public static final Fate UNHARMED = new Fate(false, 0, List.of());
     }
+
+    /** Keeps datagrams back for a time that is not known when they arrive; for a search whose faults react to the run. */
+    public interface Keeper {
+        /** Is asked about each datagram that no fault has lost or delayed, after the observers have seen it; null to let it pass. */
+        @Nullable Kept keep(int from, int to, String type);
+    }
+
+    /**
+     * A datagram that is kept back.
+     *
+     * @param isCopy whether it arrives now, and a copy is kept
+     * @param untilNanos when it arrives at the latest
+     * @param release receives an action that lets it arrive at an earlier time
+     */
+    public record Kept(boolean isCopy, long untilNanos, Consumer<LongConsumer> release) {}
 
     /** A fault in a run. */
     static final class Armed {
@@ -136,6 +154,16 @@ public final class Triggers {
     public void observe(Observer observer) {
         observers.add(observer);
         isIdle = false;
+    }
+
+    public void setKeeper(Keeper keeper) {
+        this.keeper = keeper;
+        isIdle = false;
+    }
+
+    /** See {@link Keeper#keep}. */
+    public @Nullable Kept keep(int from, int to, String type) {
+        return keeper == null ? null : keeper.keep(from, to, type);
     }
 
     /** Whether nobody counts, as in most runs. */

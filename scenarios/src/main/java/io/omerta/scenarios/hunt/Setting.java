@@ -1,0 +1,91 @@
+package io.omerta.scenarios.hunt;
+
+import io.omerta.scenarios.load.Adversary;
+import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.history.HistoryTable;
+import io.omerta.sim.network.client.ClientsSpec;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.workload.Recovery;
+import io.omerta.sim.random.RandomStreams;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One scenario that a search attacks, without variants or a swarm. It is loaded once; a run only puts in its seed and its faults.
+ *
+ * @param scenario what the draft loads as
+ */
+record Setting(ScenarioDraft draft, Scenario scenario) {
+    private static final int DRAWN_MAX = 32;
+    private static final String TIMEOUT = ScheduleMinimiser.CLIENTS + ".timeout";
+    private static final String INTERVAL = ScheduleMinimiser.CLIENTS + ".interval";
+
+    static Optional<Setting> of(ScenarioDraft draft) {
+        return Optional.ofNullable(draft.load()).map(scenario -> new Setting(draft, scenario));
+    }
+
+    /** The other settings that a scenario declares in {@code swarm} and {@code adversary.vary}. Each is drawn when it is asked for. */
+    static Iterator<ScenarioDraft> declared(Scenario scenario) {
+        Adversary adversary = Adversary.of(scenario);
+        List<Scenario> worlds = adversary.vary().isEmpty()
+                ? List.of(scenario)
+                : adversary.worlds(scenario, scenario.seed(), DRAWN_MAX).map(Adversary.World::scenario).toList();
+        ScenarioDraft written = FirstFailure.alone(scenario);
+        return IntStream.range(0, scenario.swarm() == null ? worlds.size() : 4 * DRAWN_MAX)
+                .mapToObj(i -> worlds.get(i % worlds.size()).of(RandomStreams.replicationSeed(scenario.seed(), i)))
+                .map(FirstFailure::alone)
+                .filter(draft -> !draft.equals(written))
+                .distinct()
+                .limit(DRAWN_MAX)
+                .iterator();
+    }
+
+    /**
+     * The same with ready-made clients that give up sooner, and with those that also call more often; empty if it has none to change.
+     * Clients that wait long for a lost request do nothing during the faults.
+     *
+     * @param undisturbed tells how long an operation takes
+     */
+    List<Setting> withEagerClients(Trial undisturbed) {
+        ClientsSpec clients = ClientsSpec.of(scenario.mesh().workload());
+        // More work could keep correct replicas from agreeing by the final reads.
+        if (clients == null || clients.operations() != null || clients.service().isEventuallyConsistent() || !draft.has(TIMEOUT)) {
+            return List.of();
+        }
+        long[] taken = HistoryTable.rows(undisturbed.tables()).stream()
+                .filter(row -> row.outcome().equals("ok"))
+                .mapToLong(row -> row.endedNanos() - row.calledNanos())
+                .sorted()
+                .toArray();
+        long usual = taken.length == 0 ? clients.timeoutNanos() : taken[taken.length * 3 / 4];
+        long timeout = Math.min(clients.timeoutNanos(), FaultDraws.rounded(Math.max(clients.untilNanos() / 20.0, 3.0 * usual)));
+        ScenarioDraft impatient = draft.with(TIMEOUT, FaultDraws.text(timeout));
+        ScenarioDraft busy = draft.has(INTERVAL) ? impatient.with(INTERVAL, FaultDraws.text(FaultDraws.rounded(clients.intervalNanos() / 3.0))) : impatient;
+        return Stream.of(impatient, busy).flatMap(eager -> of(eager).stream()).toList();
+    }
+
+    /** With a seed and further faults, as {@link #written} would load. Its text does not know. */
+    Scenario with(long seed, List<Fault> added) {
+        Subject.Mesh mesh = scenario.mesh();
+        List<Fault> faults = Stream.concat(mesh.faults().stream(), added.stream()).toList();
+        Recovery own = mesh.recovery();
+        Recovery recovery = own == null
+                ? null
+                : new Recovery(
+                        own.healedNanos() - Arena.healedAt(mesh.faults()) + Arena.healedAt(faults), own.sessions(), own.intervalNanos());
+        return scenario.with(new Subject.Mesh(mesh.network(), mesh.workload(), faults, recovery, mesh.agents())).withSeed(seed);
+    }
+
+    ScenarioDraft written(long seed, List<Fault> added) {
+        ScenarioDraft seeded = draft.with("seed", Long.toString(seed));
+        Stream<String> own = IntStream.range(0, draft.length("faults")).mapToObj(i -> draft.yaml("faults[" + i + "]"));
+        return added.isEmpty()
+                ? seeded
+                : seeded.with("faults", Stream.concat(own, added.stream().map(FaultText::of)).toList().toString());
+    }
+}
