@@ -63,10 +63,16 @@ class HuntCommandTest {
     }
 
     @Test
-    void aHuntSaysThatItLeavesTheSwarmOut() {
-        run("hunt", PREY + "swarm: {vary: [{key: workload.fanout, values: [2, 3]}]}\n", "--runs=1", "--to={}/f.yaml");
+    void aHuntTriesTheSettingsThatTheScenarioDeclares() throws IOException {
+        String quiet = SmallScenario.expecting("- {id: quiet, metric: network.sent, over: every, at_most: 5000}");
+        String vary = ": {vary: [{key: workload.messages, values: [1, 900]}]}\n";
 
-        assertTrue(transcript.err().contains("the fuzzer ignores \"swarm\""), transcript.err());
+        assertEquals(0, run("hunt", quiet, "--runs=9", "--faults=none", "--to={}/none/f.yaml"), transcript.err());
+        for (String block : List.of("swarm", "adversary")) {
+            String[] options = {"--runs=9", "--faults=none", "--budget=1h", "--to={}/" + block + ".yaml"};
+            assertEquals(1, run("hunt", quiet + block + vary, options), transcript.err());
+        }
+        assertTrue(tries().getFirst().endsWith(",workload.messages"), transcript::err);
     }
 
     @Test

@@ -24,11 +24,17 @@ final class Handler {
 
     /** Whether the step is new in this event. */
     boolean add(Mark mark) {
-        if (marks.size() == MARKS_MAX || marks.contains(mark)) {
+        long code = mark.code();
+        for (Mark earlier : marks) {
+            if (earlier.code() == code) {
+                return false;
+            }
+        }
+        if (marks.size() == MARKS_MAX) {
             return false;
         }
         marks.add(mark);
-        behaviour += mark.code();
+        behaviour += code;
         return true;
     }
 

@@ -46,6 +46,11 @@ public final class HuntTries implements AutoCloseable {
                 .distinct()
                 .filter(key -> !settings.contains(key))
                 .forEach(settings::add);
+        hunted.stream()
+                .flatMap(each -> Setting.variedKeys(each).stream())
+                .distinct()
+                .filter(key -> !settings.contains(key))
+                .forEach(settings::add);
         List<String> columns = new ArrayList<>(MEASURED);
         columns.addAll(settings);
         this.table = new TriesCsv(file, columns);

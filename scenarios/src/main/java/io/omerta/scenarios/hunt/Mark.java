@@ -22,9 +22,12 @@ record Mark(Kind kind, String name) {
     }
 
     static Mark of(Step step, String name) {
-        // A key with a number in it is data, and may differ from seed to seed.
-        boolean isData = step == Step.WRITE && name.chars().anyMatch(Character::isDigit);
-        return new Mark(Kind.valueOf(step.name()), isData ? "" : name);
+        return new Mark(Kind.valueOf(step.name()), name);
+    }
+
+    /** A key with a number in it is data, and may differ from seed to seed. */
+    Mark withoutData() {
+        return kind == Kind.WRITE && name.chars().anyMatch(Character::isDigit) ? new Mark(kind, "") : this;
     }
 
     /** Null if no written fault can count it. */

@@ -136,7 +136,9 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
 
     private void onStep(Handler handler) {
         for (Armed armed : rules) {
-            armed.open.removeIf(firing -> firing.endNanos <= kernel.now());
+            if (!armed.open.isEmpty()) {
+                armed.open.removeIf(firing -> firing.endNanos <= kernel.now());
+            }
             if (armed.rule instanceof Rule.AtArrival rule && handler.has(rule.until())) {
                 hasten(armed, firing -> firing.node == handler.node);
             } else if (armed.rule instanceof Rule.AtStep rule) {

@@ -63,7 +63,7 @@ final class RuleDraws {
     }
 
     void learn(RunSteps steps) {
-        marks.add(steps.marks);
+        marks.add(steps.marks());
         behaviours.add(steps.behaviours);
         messages.add(steps.messages);
     }

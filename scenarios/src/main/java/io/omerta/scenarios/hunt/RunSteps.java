@@ -8,6 +8,8 @@ import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Triggers;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observer, NodeLifecycle {
     /** Of each table. A model may make up names without end. */
     static final int ENTRIES_MAX = 1_000;
-
-    /** Handlers that have taken a step. */
-    final Map<Mark, Integer> marks = new LinkedHashMap<>();
 
     final Map<Long, Integer> behaviours = new LinkedHashMap<>();
 
@@ -45,6 +44,19 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
         }
     }
 
+    private static final class Tally {
+        final Mark mark;
+        int handlers;
+
+        Tally(Mark mark) {
+            this.mark = mark;
+        }
+    }
+
+    /** By the names as they are reported, so that a step costs one look-up. */
+    private final Map<Step, Map<String, Tally>> reported = new EnumMap<>(Step.class);
+
+    private final Map<Mark, Tally> marks = new LinkedHashMap<>();
     private final Map<Integer, Server> active = new LinkedHashMap<>();
     private final int servers;
     private Consumer<Handler> listener = handler -> {};
@@ -93,9 +105,18 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
 
     @Override
     public void onStep(int node, Step step, String name) {
-        if (node < servers) {
-            add(node, Mark.of(step, name));
+        if (node >= servers) {
+            return;
         }
+        Map<String, Tally> names = reported.computeIfAbsent(step, first -> new HashMap<>());
+        Tally tally = names.get(name);
+        if (tally == null) {
+            tally = tally(Mark.of(step, name).withoutData());
+            if (names.size() < ENTRIES_MAX) {
+                names.put(name, tally);
+            }
+        }
+        add(node, tally);
     }
 
     @Override
@@ -106,6 +127,14 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
     }
 
     void add(int node, Mark mark) {
+        add(node, tally(mark));
+    }
+
+    private Tally tally(Mark mark) {
+        return marks.size() < ENTRIES_MAX ? marks.computeIfAbsent(mark, Tally::new) : marks.getOrDefault(mark, new Tally(mark));
+    }
+
+    private void add(int node, Tally tally) {
         long event = Objects.requireNonNull(kernel).executed();
         Handler handler = open;
         if (handler == null || handler.node != node || handler.event != event) {
@@ -113,8 +142,8 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
             handler = new Handler(node, server(node).peer, event);
             open = handler;
         }
-        if (handler.add(mark)) {
-            count(marks, mark);
+        if (handler.add(tally.mark)) {
+            tally.handlers++;
             listener.accept(handler);
         }
     }
@@ -140,6 +169,13 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
         if (counts.size() < ENTRIES_MAX || counts.containsKey(key)) {
             counts.merge(key, 1, Integer::sum);
         }
+    }
+
+    /** For each step, the handlers that have taken it. */
+    Map<Mark, Integer> marks() {
+        Map<Mark, Integer> counts = new LinkedHashMap<>();
+        marks.forEach((mark, tally) -> counts.put(mark, Math.max(1, tally.handlers)));
+        return counts;
     }
 
     /** Whether messages travel over the reliable transport, which neither loses nor repeats one. */

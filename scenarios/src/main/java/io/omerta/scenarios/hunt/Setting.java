@@ -45,6 +45,25 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
                 .iterator();
     }
 
+    /** The keys in which the settings and clients of a scenario's runs may differ. */
+    static List<String> variedKeys(Scenario scenario) {
+        List<String> keys = new ArrayList<>();
+        if (ClientsSpec.of(scenario.mesh().workload()) != null) {
+            keys.addAll(List.of(TIMEOUT, INTERVAL));
+        }
+        ScenarioDraft draft = ScenarioDraft.of(scenario);
+        IntStream.range(0, draft.length("swarm.omit")).forEach(i -> keys.add(String.valueOf(draft.value("swarm.omit[" + i + "]"))));
+        for (String list : List.of("swarm.vary", Adversary.KEY + ".vary")) {
+            for (int i = 0; i < draft.length(list); i++) {
+                keys.add(String.valueOf(draft.value(list + "[" + i + "].key")));
+                if (draft.data(list + "[" + i + "].with") instanceof Map<?, ?> companions) {
+                    companions.keySet().forEach(key -> keys.add(String.valueOf(key)));
+                }
+            }
+        }
+        return keys;
+    }
+
     /**
      * The same with ready-made clients that give up sooner, and with those that also call more often; empty if it has none to change.
      * Clients that wait long for a lost request do nothing during the faults.

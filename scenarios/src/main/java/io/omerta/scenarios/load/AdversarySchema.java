@@ -66,7 +66,7 @@ final class AdversarySchema {
             "vary",
             new ListSchema<>("settings", SweepSchema.AXIS, 0, 100),
             "[]",
-            "Settings from which \"omerta redteam --worlds\" draws its worlds.");
+            "Settings from which \"omerta redteam --worlds\" draws its worlds, and that \"omerta hunt\" varies.");
 
     private static final double SERVED_SHARE = 0.75;
     private static final Key<Double> SERVED = Key.optional(

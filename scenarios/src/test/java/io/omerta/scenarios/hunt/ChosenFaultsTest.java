@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,9 +133,16 @@ class ChosenFaultsTest {
         assertEquals(Set.of("DelayMessage", "DropMessage"), kinds);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anyNumberOfFaultsHasHealedInTimeAndOnlyGuidanceNamesMessages(boolean isGuided) {
+    @Test
+    void anyNumberOfFaultsHasHealedInTimeAndFeedbackRepeatsEarlierRules() {
+        long guided = repeatedFaults(true);
+        long unguided = repeatedFaults(false);
+
+        assertTrue(guided > 3 * unguided + 3, guided + " against " + unguided);
+    }
+
+    /** How many faults are the same as in another run, with all their drawn numbers. */
+    private static long repeatedFaults(boolean isGuided) {
         long healed = 20 * VirtualTime.SECOND;
         List<List<Fault>> schedules = schedules(FaultModel.of(List.of(), null, healed), isGuided);
         List<Fault> all = schedules.stream().flatMap(List::stream).toList();
@@ -142,11 +150,8 @@ class ChosenFaultsTest {
         assertEquals(1, schedules.stream().filter(List::isEmpty).count());
         assertTrue(schedules.stream().anyMatch(faults -> faults.size() > 3));
         all.forEach(fault -> assertTrue(fault.healedAt() <= healed, fault::toString));
-        assertEquals(
-                isGuided,
-                all.stream()
-                        .anyMatch(fault -> fault instanceof ChosenFault chosen
-                                && !chosen.names().isEmpty()));
+        assertTrue(all.stream().anyMatch(fault -> fault instanceof ChosenFault chosen && !chosen.names().isEmpty()));
+        return all.size() - all.stream().distinct().count();
     }
 
     @Test
