@@ -109,6 +109,11 @@ record Arena(
                 : EnumSet.of(FaultKind.DELAY_MESSAGE);
     }
 
+    /** Whether the workload allows only faults that are short for its run. */
+    boolean isBounded() {
+        return spanNanos < endNanos;
+    }
+
     /** The longest fault. */
     long longestNanos() {
         return Math.max(1, Math.min(endNanos / 2, spanNanos));
@@ -126,7 +131,7 @@ record Arena(
      * @param lingerNanos for how long a fault's effect outlasts it
      */
     long deadline(FaultKind kind, long fromNanos, long lingerNanos) {
-        boolean isBounded = spanNanos < endNanos && !kind.isCrash() && kind != FaultKind.CLOCK;
+        boolean isBounded = isBounded() && !kind.isCrash() && kind != FaultKind.CLOCK;
         long healed = isBounded ? Math.min(healedNanos, fromNanos + spanNanos) : healedNanos;
         return Math.min(endNanos, healed - lingerNanos);
     }

@@ -184,7 +184,7 @@ final class RuleDraws {
         Effect effect = Effect.draw(kind, isCounted, arena, draws);
         List<Fault> faults = new ArrayList<>();
         boolean isLasting = (kind == FaultKind.DRIFT || kind == FaultKind.DISK) && stream.nextBoolean();
-        int count = isCounted || isLasting || arena.spanNanos() < arena.endNanos() ? 1 : (int) draws.between(1, 9);
+        int count = isCounted || isLasting || arena.isBounded() ? 1 : (int) draws.between(1, 9);
         while (faults.size() < count) {
             long at = isLasting ? 0 : time(effect.lingerNanos());
             long room = Math.max(1, arena.deadline(kind, at, effect.lingerNanos()) - at);
@@ -292,7 +292,7 @@ final class RuleDraws {
         Mark mark = mark(each -> isWrite ? each.kind() == Mark.Kind.WRITE : each.step() != null);
         double count = marks.mean(mark::covers);
         // A fault that a quorum must suffer at once needs a high rate; a protocol that is slow to recover, a low one.
-        double chance = stream.nextBoolean() && count < 1_000 ? draws.between(0.2, 0.7) : Math.min(0.5, draws.between(2, 40) / count);
+        double chance = stream.nextBoolean() && count < 1_000 && !arena.isBounded() ? draws.between(0.2, 0.7) : Math.min(0.5, draws.between(2, 40) / count);
         long downtime = draws.chance(0.7)
                 ? draws.nanos(delay / 100.0, delay / 4.0)
                 : draws.nanos(delay, arena.endNanos() / Math.max(4, isCounted ? 1 : chance * count));
@@ -343,7 +343,7 @@ final class RuleDraws {
                 : isCopy && stream.nextBoolean()
                         ? draws.nanos(delay / 10.0, delay)
                         : Math.max(draws.longer(2 * delay, arena.latestNanos()), draws.longer(2 * delay, arena.latestNanos()));
-        long at = !isCounted && arena.spanNanos() >= arena.endNanos() && draws.chance(0.85) ? 0 : time(late);
+        long at = !isCounted && !arena.isBounded() && draws.chance(0.85) ? 0 : time(late);
         return kind.ofMessages(
                 at,
                 Math.max(1, arena.deadline(kind, at, late) - at),

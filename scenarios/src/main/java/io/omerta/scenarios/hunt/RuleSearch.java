@@ -9,6 +9,7 @@ import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,11 +23,14 @@ final class RuleSearch {
     private static final int PARENTS_MAX = 24;
     private static final int PAIRS_MAX = 100_000;
 
-    /** So many first runs each get two of the main kinds of fault that no run has had, so that a short search tries them all. */
+    /** So many first runs vary no other, have moves, and get two main kinds of fault that no run has had: a short search must be broad. */
     private static final int FIRST_RUNS = 12;
 
-    /** Options are drawn so often before a run that should have moves goes without. */
+    /** So often options are drawn again while they change nothing. */
     private static final int MOVE_DRAWS = 8;
+
+    /** Of a choice with so few options, each is taken once before any is taken again. */
+    private static final int FEW_OPTIONS = 16;
 
     /** @param options one of each of the workload's choices; empty for no moves */
     private record Recipe(List<Rule> rules, List<String> options) {}
@@ -52,6 +56,7 @@ final class RuleSearch {
     private final RuleDraws rules;
     private final Moves moves;
     private final List<List<String>> choices;
+    private final List<List<String>> untaken = new ArrayList<>();
     private final boolean hasMoves;
     private final List<Recipe> parents = new ArrayList<>();
     private final Set<Long> pairs = new HashSet<>();
@@ -82,6 +87,10 @@ final class RuleSearch {
         this.moves = attacker.moves(new Moves.Context(
                 nodes, Objects.requireNonNullElse(means.controls(), nodes), undisturbed.endNanos(), mode.isOfPlans(), streams));
         this.choices = moves.choices().stream().map(options -> options.isEmpty() ? List.of("") : options).toList();
+        for (List<String> options : choices) {
+            Set<String> distinct = new LinkedHashSet<>(options);
+            untaken.add(new ArrayList<>(distinct.size() <= FEW_OPTIONS ? distinct : Set.of()));
+        }
         this.hasMoves = choices.stream().flatMap(List::stream).anyMatch(option -> !option.isEmpty());
         pairs.addAll(steps.pairs);
     }
@@ -92,7 +101,7 @@ final class RuleSearch {
 
     Proposal next() {
         boolean isFirst = proposed++ < FIRST_RUNS && !untried().isEmpty();
-        boolean varies = mode.hasFeedback() && !isFirst && !parents.isEmpty() && stream.nextInt(2 + moves.freshRuns()) == 0;
+        boolean varies = mode.hasFeedback() && proposed > FIRST_RUNS && !parents.isEmpty() && stream.nextInt(2 + moves.freshRuns()) == 0;
         Recipe recipe = varies ? varied(draws.oneOf(parents)) : fresh(isFirst);
         List<ScenarioChange> changes = recipe.options().isEmpty() ? List.of() : moves.changes(recipe.options());
         // Another seed draws other roles, and in a large network the nodes that the moves name would be bystanders.
@@ -120,16 +129,21 @@ final class RuleSearch {
                 drawn.add(rules.planned(kind));
             }
         }
-        boolean isMoved = hasMoves && (draws.chance(0.8) || rules.kindsAfter(List.of()).isEmpty());
+        boolean isMoved = hasMoves && (proposed <= FIRST_RUNS || draws.chance(0.8) || rules.kindsAfter(List.of()).isEmpty());
         // Faults often end the work that a move needs.
         if (drawn.isEmpty() && !(isMoved && stream.nextBoolean())) {
             rules.fill(drawn);
         }
         List<String> options = List.of();
         for (int i = 0; isMoved && i < MOVE_DRAWS && (options.isEmpty() || moves.changes(options).isEmpty()); i++) {
-            options = choices.stream().map(draws::oneOf).toList();
+            options = IntStream.range(0, choices.size()).mapToObj(this::option).toList();
         }
         return new Recipe(drawn, options);
+    }
+
+    private String option(int choice) {
+        List<String> left = untaken.get(choice);
+        return left.isEmpty() ? draws.oneOf(choices.get(choice)) : left.remove(stream.nextInt(left.size()));
     }
 
     /** With another option of one choice, or with one rule more or less. */
@@ -137,8 +151,11 @@ final class RuleSearch {
         List<Rule> changed = new ArrayList<>(parent.rules());
         List<String> options = new ArrayList<>(parent.options());
         if (!options.isEmpty() && (stream.nextBoolean() || rules.kindsAfter(List.of()).isEmpty())) {
-            int choice = stream.nextInt(options.size());
-            options.set(choice, draws.oneOf(choices.get(choice)));
+            List<ScenarioChange> before = moves.changes(options);
+            for (int i = 0; i < MOVE_DRAWS && moves.changes(options).equals(before); i++) {
+                int choice = stream.nextInt(options.size());
+                options.set(choice, option(choice));
+            }
         } else if (!changed.isEmpty() && (rules.kindsAfter(changed).isEmpty() || (changed.size() > 1 && stream.nextBoolean()))) {
             changed.remove(stream.nextInt(changed.size()));
             if (changed.isEmpty()) {
