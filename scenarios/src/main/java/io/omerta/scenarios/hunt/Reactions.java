@@ -173,7 +173,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         long at = soon() + rule.lagNanos();
         long length = FaultDraws.rounded(rule.lengthNanos() * (0.5 + stream.nextDouble() / 2));
         long end = Math.min(at + length, deadline(armed, at, effect.lingerNanos() + 1));
-        if (end <= at || (!rule.replaces() && !armed.open.isEmpty())) {
+        boolean lasts = armed.open.stream().anyMatch(firing -> firing.endNanos > soon());
+        if (end <= at || (lasts && !rule.replaces())) {
             return;
         }
         hasten(armed, firing -> true);

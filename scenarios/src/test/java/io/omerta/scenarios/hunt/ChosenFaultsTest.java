@@ -140,7 +140,7 @@ class ChosenFaultsTest {
         assertTrue(guided > 3 * unguided + 3, guided + " against " + unguided);
     }
 
-    /** How many faults are the same as in another run, with all their drawn numbers. */
+    /** How many faults with a probability are the same as in another run, with all their drawn numbers. */
     private static long repeatedFaults(boolean isGuided) {
         long healed = 20 * VirtualTime.SECOND;
         List<List<Fault>> schedules = schedules(FaultModel.of(List.of(), null, healed), isGuided);
@@ -150,7 +150,8 @@ class ChosenFaultsTest {
         assertTrue(schedules.stream().anyMatch(faults -> faults.size() > 3));
         all.forEach(fault -> assertTrue(fault.healedAt() <= healed, fault::toString));
         assertTrue(all.stream().anyMatch(fault -> fault instanceof ChosenFault chosen && !chosen.names().isEmpty()));
-        return all.size() - all.stream().distinct().count();
+        List<Fault> rates = all.stream().filter(fault -> fault instanceof ChosenFault chosen && !chosen.choice().isSingle()).toList();
+        return rates.size() - rates.stream().distinct().count();
     }
 
     @Test
