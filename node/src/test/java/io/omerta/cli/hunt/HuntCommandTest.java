@@ -64,7 +64,7 @@ class HuntCommandTest {
 
     @Test
     void aHuntTriesTheSettingsThatTheScenarioDeclares() throws IOException {
-        String quiet = SmallScenario.expecting("- {id: quiet, metric: network.sent, over: every, at_most: 5000}");
+        String quiet = SmallScenario.expecting("- {id: quiet, metric: network.sent, over: every, at_most: 1000}");
         String vary = ": {vary: [{key: workload.messages, values: [1, 900]}]}\n";
 
         assertEquals(0, run("hunt", quiet, "--runs=9", "--faults=none", "--to={}/none/f.yaml"), transcript.err());

@@ -84,7 +84,7 @@ class OwnProtocolAttacksIT {
         String saved = user.read("attacks/lost-commit.yaml");
         user.write(
                 "attacks/lost-commit.yaml",
-                saved.replace("21875.213 ms", "21990 ms").replace("100 ms", "1 ms"));
+                saved.replaceAll("at: \"?20(000 ms| s)\"?", "at: 4 min"));
         assertSays(user.omerta(2, "suite ~/attacks --out ~/out"), "did not take place");
 
         user.write("attacks/lost-commit.yaml", saved);
@@ -251,7 +251,7 @@ class OwnProtocolAttacksIT {
 
     @Test
     void drawnWorldsFindWhatTheWrittenOneLacks() throws IOException {
-        String command = SMALL + "--set workload.roles.Participant=1 --attempts 30 --worlds 9";
+        String command = SMALL + "--set workload.roles.Participant=1 --attempts 30 --worlds 9 --seed 4";
         String vary = "adversary.vary=[{key: workload.roles.Participant, values: [1, 5]}]";
         assertSays(redteam(0, command, "adversary.vary=[{key: network.nodes, values: [6]}]"), "No win in 1 world.");
         assertSays(redteam(1, command + " --save ~/a.yaml", vary), "(workload.roles.Participant=5)");

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.schema.Dimension;
 import java.math.BigDecimal;
@@ -49,7 +50,10 @@ record FaultDraws(RandomStream stream) {
         return BigDecimal.valueOf(share).round(TWO_DIGITS).doubleValue();
     }
 
+    /** Odd times are in milliseconds with decimals, which the minimiser can round. */
     static String text(long nanos) {
-        return Dimension.DURATION.format(nanos);
+        return nanos > VirtualTime.MILLISECOND && nanos % VirtualTime.MILLISECOND != 0
+                ? BigDecimal.valueOf(nanos, 6).stripTrailingZeros().toPlainString() + " ms"
+                : Dimension.DURATION.format(nanos);
     }
 }

@@ -174,7 +174,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         long length = FaultDraws.rounded(rule.lengthNanos() * (0.5 + stream.nextDouble() / 2));
         long end = Math.min(at + length, deadline(armed, at, effect.lingerNanos() + 1));
         boolean lasts = armed.open.stream().anyMatch(firing -> firing.endNanos > soon());
-        if (end <= at || (lasts && !rule.replaces())) {
+        boolean isPending = armed.open.stream().anyMatch(firing -> firing.atNanos > kernel.now());
+        if (end <= at || isPending || (lasts && !rule.replaces())) {
             return;
         }
         hasten(armed, firing -> true);

@@ -37,6 +37,7 @@ final class RuleDraws {
     private final RandomStream stream;
     private final FaultDraws draws;
     private final long delay;
+    private final List<Long> moments;
     private final Frequencies<Mark> marks = new Frequencies<>();
     private final Frequencies<Long> behaviours = new Frequencies<>();
     private final Frequencies<String> messages = new Frequencies<>();
@@ -59,6 +60,7 @@ final class RuleDraws {
         this.stream = stream;
         this.draws = new FaultDraws(stream);
         this.delay = arena.delayNanos();
+        this.moments = first.moments;
         learn(first);
     }
 
@@ -194,12 +196,12 @@ final class RuleDraws {
         return new Rule.Planned(kind, faults);
     }
 
-    /** Leaves time for what lingers. Some are early, since a run may be silent for nearly all of its time. */
+    /** Mostly while work begins, or while servers are busy. It leaves time for what lingers. */
     private long time(long lingerNanos) {
         long end = Math.max(1, Math.min(arena.endNanos(), arena.healedNanos() - lingerNanos));
         double nanos = arena.busyNanos() > 0 && draws.chance(0.6)
                 ? stream.nextDouble() * arena.busyNanos()
-                : draws.chance(0.25) ? draws.between(delay, end) : stream.nextDouble() * end;
+                : !moments.isEmpty() && draws.chance(0.8) ? draws.oneOf(moments) + stream.nextDouble() * delay : stream.nextDouble() * end;
         long time = (long) nanos % end;
         return BigDecimal.valueOf(time).round(FOUR_DIGITS).longValue();
     }
@@ -222,7 +224,7 @@ final class RuleDraws {
 
     /** How often a rule should fire in a run. */
     private double expected(int most) {
-        return isCounted ? most * draws.between(1, 4) : draws.between(2, 40);
+        return isCounted ? most * draws.between(1, 2.5) : draws.between(2, 40);
     }
 
     private Rule atStep(FaultKind kind, List<Rule> rules) {
@@ -230,7 +232,8 @@ final class RuleDraws {
         Mark until = draws.chance(0.4) ? mark(any -> true) : null;
         return new Rule.AtStep(
                 when(expected(most)),
-                stream.nextBoolean() ? 0 : draws.nanos(delay / 10.0, 10.0 * delay),
+                // Without a lag, a cut or crash also takes what the step has sent and has not left yet.
+                draws.chance(0.3) ? 0 : draws.nanos(delay / 50.0, draws.chance(0.5) ? delay : 10.0 * delay),
                 Effect.draw(kind, isCounted, arena, draws),
                 until == null ? length(kind) : draws.longer(arena.longestNanos() / 4.0, arena.longestNanos()),
                 until,
@@ -241,21 +244,23 @@ final class RuleDraws {
 
     /** A kind of step, one behaviour, or any behaviour: then a rare one is as likely a target as a heartbeat. */
     private ToDoubleFunction<Handler> when(double expected) {
+        // With few faults, a high chance would spend them all on the first steps.
+        double most = isCounted ? 0.6 : 0.9;
         double lot = stream.nextDouble();
         if (lot < 0.45) {
             Mark mark = mark(any -> true);
             double chance = expected / marks.mean(mark::covers);
-            return handler -> handler.has(mark) ? Math.min(0.9, chance) : 0;
+            return handler -> handler.has(mark) ? Math.min(most, chance) : 0;
         }
         if (lot < 0.7) {
             long behaviour = behaviours.draw(any -> true, stream).orElse(0L);
             double chance = expected / behaviours.meanOf(behaviour);
-            return handler -> handler.behaviour() == behaviour ? Math.min(0.9, chance) : 0;
+            return handler -> handler.behaviour() == behaviour ? Math.min(most, chance) : 0;
         }
         double each = expected / behaviours();
         Map<Long, Double> chances = new HashMap<>();
         behaviours.keys().forEach(behaviour -> chances.put(behaviour, each / behaviours.meanOf(behaviour)));
-        return handler -> Math.min(0.9, chances.getOrDefault(handler.behaviour(), each));
+        return handler -> Math.min(most, chances.getOrDefault(handler.behaviour(), each));
     }
 
     /** States count most: they are few, and a model reports what matters to it. */

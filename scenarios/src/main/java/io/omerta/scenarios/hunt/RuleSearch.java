@@ -100,7 +100,7 @@ final class RuleSearch {
     }
 
     Proposal next() {
-        boolean isFirst = proposed++ < FIRST_RUNS && !untried().isEmpty();
+        boolean isFirst = proposed++ < FIRST_RUNS && !mode.isOfPlans();
         boolean varies = mode.hasFeedback() && proposed > FIRST_RUNS && !parents.isEmpty() && stream.nextInt(2 + moves.freshRuns()) == 0;
         Recipe recipe = varies ? varied(draws.oneOf(parents)) : fresh(isFirst);
         List<ScenarioChange> changes = recipe.options().isEmpty() ? List.of() : moves.changes(recipe.options());

@@ -7,6 +7,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Triggers;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
 
     /** Two behaviours in a row at one node. */
     final Set<Long> pairs = new LinkedHashSet<>();
+
+    /** Times at which servers acted. A run may be silent for nearly all of its time, as while a timer of a day runs. */
+    final List<Long> moments = new ArrayList<>();
 
     private static final class Server {
         int peer;
@@ -65,6 +69,8 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
     private boolean isReliable;
     private double delayNanos;
     private long arrivals;
+    private long handled;
+    private long apart = 1;
 
     /** @param servers the nodes from this number on are left out */
     RunSteps(int servers) {
@@ -139,12 +145,27 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
         Handler handler = open;
         if (handler == null || handler.node != node || handler.event != event) {
             close();
+            sample(kernel.now());
             handler = new Handler(node, server(node).peer, event);
             open = handler;
         }
         if (handler.add(tally.mark)) {
             tally.handlers++;
             listener.accept(handler);
+        }
+    }
+
+    /** Keeps the time of every so many handlers, and thins them out as they become more. */
+    private void sample(long nanos) {
+        if (handled++ % apart == 0) {
+            moments.add(nanos);
+        }
+        if (moments.size() == 2 * ENTRIES_MAX) {
+            for (int i = 0; i < ENTRIES_MAX; i++) {
+                moments.set(i, moments.get(2 * i));
+            }
+            moments.subList(ENTRIES_MAX, moments.size()).clear();
+            apart *= 2;
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -297,8 +298,9 @@ final class ScheduleMinimiser {
         }
         List<String> byOrder = entries(Naming.BY_ORDER);
         List<String> byTime = entries(Naming.BY_TIME);
-        return attempt(with(byTime).without(OPERATIONS, from, to))
-                || (!byTime.equals(byOrder) && attempt(with(byOrder).without(OPERATIONS, from, to)));
+        // Only for the last operations: a reader learns more from a crash that names its step.
+        List<String> byClock = subject.least().length(OPERATIONS) <= 2 ? entries(Naming.BY_CLOCK) : byTime;
+        return Stream.of(byTime, byOrder, byClock).distinct().anyMatch(faults -> attempt(with(faults).without(OPERATIONS, from, to)));
     }
 
     /** Tries to remove each half of a list, then each quarter, and so on; later entries first, since earlier ones do not need them. */

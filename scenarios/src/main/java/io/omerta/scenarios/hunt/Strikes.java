@@ -7,6 +7,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.Triggers;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -36,7 +37,9 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
         /** The nth of its type on its path. Holds when times shift, as they do when an earlier delay is removed. */
         BY_ORDER,
         /** The one around its time. Holds when others of its type vanish, as they do with an operation. */
-        BY_TIME
+        BY_TIME,
+        /** The same, but a crash comes at its time whatever the node does. Holds when the very step vanishes. */
+        BY_CLOCK
     }
 
     /** @param step null for a message from the peer */
@@ -169,8 +172,20 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
     List<String> faults(Naming naming, long untilNanos, long healedNanos) {
         return strikes.stream()
                 .sorted(Comparator.comparingLong(strike -> strike.struck().nanos()))
-                .map(strike -> "{" + subject(strike) + choice(strike, naming, untilNanos, healedNanos) + "}")
+                .map(strike -> naming == Naming.BY_CLOCK && strike.fault() instanceof ChosenFault.CrashAfter crash
+                        ? timed(crash, strike.struck())
+                        : "{" + subject(strike) + choice(strike, naming, untilNanos, healedNanos) + "}")
                 .toList();
+    }
+
+    private String timed(ChosenFault.CrashAfter crash, Occurrence step) {
+        String node = Objects.requireNonNull(population).id(step.series().node());
+        return FaultText.of(new Fault.Crash(
+                step.nanos() + crash.lagNanos() + 1,
+                crash.downtimeNanos(),
+                new NodeSelector.Ids(List.of(node)),
+                crash.loseDurableState(),
+                crash.inFlight()));
     }
 
     private String subject(Strike strike) {
@@ -199,7 +214,7 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
         long until = healedNanos == Fault.FOREVER ? untilNanos : Math.min(untilNanos, healedNanos - aftermath);
         int first = 0;
         long from = 0;
-        if (naming == Naming.BY_TIME) {
+        if (naming != Naming.BY_ORDER) {
             first = firstAfter(all, time - 1);
             int next = firstAfter(all, time);
             from = first == 0 ? 0 : between(all.get(first - 1), time);
