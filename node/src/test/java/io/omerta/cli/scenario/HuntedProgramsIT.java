@@ -116,8 +116,9 @@ class HuntedProgramsIT {
                 """);
 
         assertSays(
-                user.omerta(0, "hunt ~/s.yaml --faults crash=1 --runs 3 --to ~/found.yaml", "workload.timeout=1 s"),
-                " of 3 runs did not finish");
+                user.omerta(2, "hunt ~/s.yaml --faults crash=1 --runs 3 --to ~/found.yaml", "workload.timeout=1 s"),
+                "2 of 3 runs did not finish",
+                "inconclusive, because 2 of 3 runs had no verdict");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param spare takes the place of the rules if none of them fires, since a run without a fault shows little
  * @param isChecked whether its faults are known to fit the scenario
  * @param isExact whether it is always made as it is written. Otherwise one with reactions is only if it shows a violation
+ * @param isPlan whether it is judged like a written plan, which also wins if a program's last check runs out of time
  */
 record Attempt(
         Arena arena,
@@ -40,8 +41,9 @@ record Attempt(
         Rule.@Nullable Planned spare,
         long mostEvents,
         boolean isChecked,
-        boolean isExact) {
-    /** What clients that give up sooner or call more often can violate in a correct service. So can an expectation be. */
+        boolean isExact,
+        boolean isPlan) {
+    /** Beside expectations, what a correct service may violate if its clients give up sooner or call more often. */
     private static final Set<String> OF_PATIENCE = Set.of(Clients.PROGRESS, "availability");
 
     /**
@@ -117,7 +119,7 @@ record Attempt(
             kinds.addAll(reactions.kinds());
         }
         if (faults.isEmpty() && spare != null) {
-            return new Attempt(arena, own, eager, moves, seed, List.of(spare), null, mostEvents, isChecked, isExact).run(isWanted, isOver);
+            return new Attempt(arena, own, eager, moves, seed, List.of(spare), null, mostEvents, isChecked, isExact, isPlan).run(isWanted, isOver);
         }
         ScenarioDraft draft = setting.written(seed, faults);
         boolean hasViolation = !violations(trial, isWanted).isEmpty();
@@ -150,11 +152,11 @@ record Attempt(
         return scenario == null ? null : Trial.of(scenario, mostEvents, isOver);
     }
 
-    private static @Nullable Trial judged(@Nullable Trial trial) {
-        return trial != null && ProgramTrials.isCheckOutOfTime(trial) ? null : trial;
+    private @Nullable Trial judged(@Nullable Trial trial) {
+        return trial != null && !isPlan && ProgramTrials.isCheckOutOfTime(trial) ? null : trial;
     }
 
-    private static List<Trial.Violation> violations(@Nullable Trial trial, Predicate<String> isWanted) {
+    private List<Trial.Violation> violations(@Nullable Trial trial, Predicate<String> isWanted) {
         Trial judged = judged(trial);
         return judged == null ? List.of() : judged.violated(isWanted);
     }

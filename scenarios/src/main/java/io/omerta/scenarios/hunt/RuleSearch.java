@@ -118,7 +118,8 @@ final class RuleSearch {
                         needsSpare ? rules.planned(recipe.rules().getFirst().kind()) : null,
                         mostEvents,
                         recipe.rules().stream().allMatch(rule -> tried.contains(rule.kind())),
-                        isExact),
+                        isExact,
+                        mode.isOfPlans()),
                 recipe);
     }
 

@@ -104,7 +104,7 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
 
     ScenarioDraft written(long seed, List<Fault> added) {
         ScenarioDraft seeded = draft.with("seed", Long.toString(seed));
-        Stream<String> own = IntStream.range(0, draft.length("faults")).mapToObj(i -> draft.yaml("faults[" + i + "]"));
+        Stream<String> own = IntStream.range(0, draft.length("faults")).mapToObj(i -> String.valueOf(draft.yaml("faults[" + i + "]")));
         return added.isEmpty()
                 ? seeded
                 : seeded.with("faults", Stream.concat(own, added.stream().map(FaultText::of)).toList().toString());

@@ -49,7 +49,7 @@ class RulesTest {
     private static Attempt.Outcome run(Rule... rules) {
         Setting setting = Setting.of(FirstFailure.alone(raft())).orElseThrow();
         Arena arena = Arena.of(setting.scenario(), FaultModel.DEFAULT, 10 * SECOND, new RunSteps(5));
-        return new Attempt(arena, setting, null, List.of(), 1, List.of(rules), null, Long.MAX_VALUE, false, false)
+        return new Attempt(arena, setting, null, List.of(), 1, List.of(rules), null, Long.MAX_VALUE, false, false, false)
                 .run(property -> true, () -> false)
                 .orElseThrow();
     }
