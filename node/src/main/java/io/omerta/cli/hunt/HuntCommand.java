@@ -1,7 +1,7 @@
 package io.omerta.cli.hunt;
 
-import io.omerta.cli.options.ThreadCount;
 import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.options.ThreadCount;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
 import io.omerta.cli.process.ProgramIdentity;
@@ -82,7 +82,8 @@ public final class HuntCommand implements Callable<Integer> {
             names = "--threads",
             paramLabel = "N",
             converter = ThreadCount.class,
-            description = "Parallel runs of the search (default: one per core). With --runs, results do not depend on it.")
+            description =
+                    "Parallel runs of the search (default: one per core). With --runs, results do not depend on it.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Mixin
@@ -222,12 +223,15 @@ public final class HuntCommand implements Callable<Integer> {
     private static List<String> ruleNotes(Hunt.Result result, long made) {
         List<String> notes = new ArrayList<>();
         if (result.endless() > 0) {
-            notes.add("in " + result.endless() + " of " + FoundFile.runs(made) + " a rule kept firing, and was stopped after "
-                    + Hunt.RULE_FIRINGS_MAX + " faults; these runs were judged with those faults. --max-faults sets a lower limit");
+            notes.add("in " + result.endless() + " of " + FoundFile.runs(made)
+                    + " a rule kept firing, and was stopped after " + Hunt.RULE_FIRINGS_MAX
+                    + " faults; these runs were judged with those faults. --max-faults sets a lower limit");
         }
         if (result.unrepeated() > 0) {
-            notes.add(result.unrepeated() + " of " + FoundFile.runs(made) + " had a violation that the same faults did not cause again"
-                    + " when they were written into the scenario, so it is no finding; raise --budget or --runs to look further");
+            notes.add(
+                    result.unrepeated() + " of " + FoundFile.runs(made)
+                            + " had a violation that the same faults did not cause again"
+                            + " when they were written into the scenario, so it is no finding; raise --budget or --runs to look further");
         }
         return notes;
     }
@@ -278,8 +282,9 @@ public final class HuntCommand implements Callable<Integer> {
             terminal.out()
                     .println(scenario.name() + ": nothing was violated in " + FoundFile.runs(prey.runs())
                             + ", which covered " + prey.result().covered() + " transitions and kinds of faults");
-            prey.result().anyway().forEach(id -> terminal.out()
-                    .println(id + " was violated, but the built-in rules violate it too"));
+            prey.result()
+                    .anyway()
+                    .forEach(id -> terminal.out().println(id + " was violated, but the built-in rules violate it too"));
             return false;
         }
         progress.println(failing.violation().id() + " is violated in run " + prey.runs());

@@ -32,8 +32,7 @@ class HuntCommandTest {
             SmallScenario.expecting("- {id: quick, metric: gossip.t90, over: every, at_most: 1}");
 
     /** The delay of the first replication is 127 ms, and the mean of all 159 ms. */
-    private static final String MIXED =
-            """
+    private static final String MIXED = """
             schema_version: 1
             name: mixed
             replications: 5
@@ -140,8 +139,7 @@ class HuntCommandTest {
                         .replace("parameters (", "parameters ( AGAIN = 1 milliseconds")
                         .replace("state DEAF terminal", "state DEAF idle")
                         .replace("LISTENING -> DEAF", "DEAF -> DEAF on timeout(AGAIN)\n    LISTENING -> DEAF"));
-        String storm =
-                """
+        String storm = """
                 schema_version: 1
                 duration: 10 min
                 network: {preset: omerta, nodes: 3, loss: off}
@@ -285,10 +283,7 @@ class HuntCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             hunt     | --budget=0s        | invalid value for option '--budget': '0s' is not a time above 0
             hunt     | --runs=0           | invalid value for option '--runs': '0' is not a whole number from 1
             minimize | --runs=-3          | invalid value for option '--runs': '-3' is not a whole number from 1

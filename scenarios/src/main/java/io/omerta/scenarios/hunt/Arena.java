@@ -58,7 +58,10 @@ record Arena(
         if (clients != null) {
             end = clients.operations() == null
                     ? clients.untilNanos()
-                    : clients.operations().stream().mapToLong(ClientsSpec.Planned::atNanos).max().orElse(0)
+                    : clients.operations().stream()
+                                    .mapToLong(ClientsSpec.Planned::atNanos)
+                                    .max()
+                                    .orElse(0)
                             + clients.timeoutNanos();
         }
         // A last phase must fit between the faults and the end.
@@ -82,7 +85,9 @@ record Arena(
                 attacker.faultBound().map(Attacker.FaultBound::nanos).orElse(end),
                 Math.min(end, attacker.busyNanos(wholeNanos)),
                 Math.max(1, Math.min(end / 20, Math.max(VirtualTime.MICROSECOND, steps.delayNanos()))),
-                servers > FEW_NODES ? steps.busiest(BUSIEST) : IntStream.range(0, servers).boxed().toList());
+                servers > FEW_NODES
+                        ? steps.busiest(BUSIEST)
+                        : IntStream.range(0, servers).boxed().toList());
     }
 
     static long healedAt(List<Fault> faults) {
@@ -96,7 +101,9 @@ record Arena(
     }
 
     private static int cuttable(Scenario scenario) {
-        return ProgramSpec.hasDialect(scenario) ? servers(scenario) : scenario.mesh().network().nodes().count();
+        return ProgramSpec.hasDialect(scenario)
+                ? servers(scenario)
+                : scenario.mesh().network().nodes().count();
     }
 
     /** The kinds of fault that a scenario's nodes are expected to survive, unless a user names others. */

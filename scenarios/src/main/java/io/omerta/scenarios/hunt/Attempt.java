@@ -68,8 +68,11 @@ record Attempt(
     /** Watches a run, and lets rules react to it. */
     private final class Watch implements ScenarioReplication.TraceWatch {
         final RunSteps steps = new RunSteps(arena.servers());
-        final List<Rule> reacting = rules.stream().filter(rule -> !(rule instanceof Rule.Planned)).toList();
-        @Nullable Reactions reactions;
+        final List<Rule> reacting =
+                rules.stream().filter(rule -> !(rule instanceof Rule.Planned)).toList();
+
+        @Nullable
+        Reactions reactions;
 
         @Override
         public void watchNetwork(Network network) {
@@ -92,7 +95,9 @@ record Attempt(
      */
     Optional<Outcome> run(Predicate<String> isWanted, BooleanSupplier isOver) {
         Setting unmoved = eager == null ? own : eager;
-        Setting setting = moves.isEmpty() ? unmoved : Setting.of(unmoved.draft().with(moves)).orElse(null);
+        Setting setting = moves.isEmpty()
+                ? unmoved
+                : Setting.of(unmoved.draft().with(moves)).orElse(null);
         List<Fault> faults = new ArrayList<>();
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
         for (Rule rule : rules) {
@@ -102,8 +107,11 @@ record Attempt(
             }
         }
         Watch watch = new Watch();
-        List<Fault> ahead = Stream.concat(faults.stream(), watch.reacting.stream().map(rule -> Reactions.placeholder(rule, arena))).toList();
-        if (setting == null || (setting.scenario().mesh().recovery() != null && Arena.healedAt(ahead) == Fault.FOREVER)) {
+        List<Fault> ahead = Stream.concat(
+                        faults.stream(), watch.reacting.stream().map(rule -> Reactions.placeholder(rule, arena)))
+                .toList();
+        if (setting == null
+                || (setting.scenario().mesh().recovery() != null && Arena.healedAt(ahead) == Fault.FOREVER)) {
             return Optional.empty();
         }
         Trial trial;
@@ -119,7 +127,19 @@ record Attempt(
             kinds.addAll(reactions.kinds());
         }
         if (faults.isEmpty() && spare != null) {
-            return new Attempt(arena, own, eager, moves, seed, List.of(spare), null, mostEvents, isChecked, isExact, isPlan).run(isWanted, isOver);
+            return new Attempt(
+                            arena,
+                            own,
+                            eager,
+                            moves,
+                            seed,
+                            List.of(spare),
+                            null,
+                            mostEvents,
+                            isChecked,
+                            isExact,
+                            isPlan)
+                    .run(isWanted, isOver);
         }
         ScenarioDraft draft = setting.written(seed, faults);
         boolean hasViolation = !violations(trial, isWanted).isEmpty();
@@ -144,7 +164,8 @@ record Attempt(
             }
         }
         boolean hasEndlessRule = reactions != null && reactions.hasEndlessRule();
-        return Optional.of(new Outcome(draft, judged(trial), violations, watch.steps, kinds, hasEndlessRule, isUnrepeated));
+        return Optional.of(
+                new Outcome(draft, judged(trial), violations, watch.steps, kinds, hasEndlessRule, isUnrepeated));
     }
 
     private @Nullable Trial written(ScenarioDraft draft, BooleanSupplier isOver) {
@@ -162,7 +183,9 @@ record Attempt(
     }
 
     private boolean isOfAnyClients(String property) {
-        return !OF_PATIENCE.contains(property) && own.scenario().expectations().stream().noneMatch(each -> each.id().equals(property));
+        return !OF_PATIENCE.contains(property)
+                && own.scenario().expectations().stream()
+                        .noneMatch(each -> each.id().equals(property));
     }
 
     private InvalidInputException withRepetition(InvalidInputException invalid, ScenarioDraft draft) {

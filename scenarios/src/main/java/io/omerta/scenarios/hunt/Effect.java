@@ -68,18 +68,20 @@ record Effect(
             whom = Whom.ALL; // then no copy in another's memory makes up for a lost write
         }
         double sign = draws.chance(0.5) ? 1 : -1;
-        long amount =
-                switch (kind) {
-                    case CLOCK ->
-                        (long) sign * draws.longer(arena.delayNanos(), Math.min(FaultLimits.OFFSET_NANOS_MAX, arena.endNanos()));
-                    case DISK -> draws.nanos(arena.delayNanos(), Math.min(8 * arena.delayNanos(), arena.latestNanos()));
-                    case SLOW, REORDER -> draws.longer(2 * arena.delayNanos(), arena.latestNanos());
-                    default -> 0;
-                };
+        long amount = switch (kind) {
+            case CLOCK ->
+                (long) sign
+                        * draws.longer(arena.delayNanos(), Math.min(FaultLimits.OFFSET_NANOS_MAX, arena.endNanos()));
+            case DISK -> draws.nanos(arena.delayNanos(), Math.min(8 * arena.delayNanos(), arena.latestNanos()));
+            case SLOW, REORDER -> draws.longer(2 * arena.delayNanos(), arena.latestNanos());
+            default -> 0;
+        };
         return new Effect(
                 kind,
                 whom,
-                draws.chance(0.6) ? Rest.SERVERS : kind == FaultKind.PARTITION && draws.chance(0.5) ? Rest.EVERYONE : Rest.ONE_SERVER,
+                draws.chance(0.6)
+                        ? Rest.SERVERS
+                        : kind == FaultKind.PARTITION && draws.chance(0.5) ? Rest.EVERYONE : Rest.ONE_SERVER,
                 !isOfLinks || draws.chance(0.5) ? Direction.BOTH : draws.chance(0.5) ? Direction.IN : Direction.OUT,
                 draws.chance(kind.isCrash() ? 0.2 : 0.5) ? Fault.InFlight.DROP : Fault.InFlight.DELIVER,
                 amount,
@@ -94,7 +96,8 @@ record Effect(
     Victims aim(int actor, int peer, Arena arena, RandomStream stream) {
         int servers = arena.servers();
         int another = (actor + 1 + stream.nextInt(Math.max(1, servers - 1))) % servers;
-        int victim = whom == Whom.PEER && peer != actor ? peer : whom == Whom.PEER || whom == Whom.ANOTHER ? another : actor;
+        int victim =
+                whom == Whom.PEER && peer != actor ? peer : whom == Whom.PEER || whom == Whom.ANOTHER ? another : actor;
         Set<Integer> side = new TreeSet<>(List.of(victim));
         if (whom == Whom.ALL) {
             IntStream.range(0, servers).forEach(side::add);
@@ -147,8 +150,8 @@ record Effect(
 
     private Fault partition(Victims victims, long at, long length, Arena arena) {
         boolean isNamed = !victims.rest().isEmpty();
-        List<NodeSelector> groups =
-                List.of(arena.select(victims.side()), isNamed ? arena.select(victims.rest()) : new NodeSelector.Others());
+        List<NodeSelector> groups = List.of(
+                arena.select(victims.side()), isNamed ? arena.select(victims.rest()) : new NodeSelector.Others());
         // "The others" can only be the last group.
         boolean isOneWay = direction == Direction.OUT || (direction == Direction.IN && isNamed);
         return new Fault.Partition(

@@ -56,7 +56,14 @@ enum FaultKind {
     }
 
     /** A fault of a kind that {@linkplain #isOfMessage strikes messages}. */
-    Fault ofMessages(long at, long duration, NodeSelector from, NodeSelector to, List<String> types, ChosenFault.Choice choice, ChosenFault.Delay delay) {
+    Fault ofMessages(
+            long at,
+            long duration,
+            NodeSelector from,
+            NodeSelector to,
+            List<String> types,
+            ChosenFault.Choice choice,
+            ChosenFault.Delay delay) {
         return switch (this) {
             case DELAY_MESSAGE -> new ChosenFault.DelayMessage(at, duration, from, to, types, choice, delay);
             case DUPLICATE_MESSAGE -> new ChosenFault.DuplicateMessage(at, duration, from, to, types, choice, delay);

@@ -45,11 +45,7 @@ public final class FaultModel {
     private final Set<FaultKind> unasked;
 
     private FaultModel(
-            Map<FaultKind, Integer> limits,
-            int total,
-            long healedNanos,
-            Given given,
-            Set<FaultKind> unasked) {
+            Map<FaultKind, Integer> limits, int total, long healedNanos, Given given, Set<FaultKind> unasked) {
         this.unasked = unasked;
         this.limits = limits;
         this.total = total;
@@ -93,8 +89,7 @@ public final class FaultModel {
         Stream.of(FaultKind.values())
                 .filter(kind -> kind.isBeyondPlans() && !given.kinds() && unasked.contains(kind))
                 .forEach(kind -> all.put(kind, UNLIMITED));
-        return new FaultModel(
-                all, given.kinds() || given.total() ? total : UNLIMITED, healedNanos, given, unasked);
+        return new FaultModel(all, given.kinds() || given.total() ? total : UNLIMITED, healedNanos, given, unasked);
     }
 
     /** The same with only some of the default kinds, unless kinds are named. */

@@ -24,7 +24,8 @@ final class FaultText {
         return "{type: "
                 + switch (fault) {
                     case Fault.Partition cut ->
-                        "partition" + times + ", groups: " + cut.groups().stream().map(FaultText::nodes).toList()
+                        "partition" + times + ", groups: "
+                                + cut.groups().stream().map(FaultText::nodes).toList()
                                 + (cut.shape() == Fault.PartitionShape.ONE_WAY ? ", shape: one-way" : "")
                                 + losses(cut, cut.inFlight());
                     case Fault.Crash crash -> "crash" + place + losses(crash, crash.inFlight());
@@ -38,8 +39,12 @@ final class FaultText {
                     case Fault.Clock clock -> "clock" + place + error(clock);
                     case DiskFault disk ->
                         "disk" + place
-                                + (disk.unflushed() == Unflushed.ANY ? "" : ", unflushed: " + ChoiceSchema.word(disk.unflushed()))
-                                + (disk.flushNanos() == DiskFault.USUAL_TIME ? "" : ", flush_time: " + text(disk.flushNanos()));
+                                + (disk.unflushed() == Unflushed.ANY
+                                        ? ""
+                                        : ", unflushed: " + ChoiceSchema.word(disk.unflushed()))
+                                + (disk.flushNanos() == DiskFault.USUAL_TIME
+                                        ? ""
+                                        : ", flush_time: " + text(disk.flushNanos()));
                     case ChosenFault.DropMessage lost -> "drop-message" + path(lost) + times;
                     case ChosenFault.DelayMessage late -> "delay-message" + path(late) + delay(late.delay()) + times;
                     case ChosenFault.DuplicateMessage twice ->
@@ -83,7 +88,9 @@ final class FaultText {
 
     private static String choice(String key, ChosenFault fault) {
         return (fault.names().isEmpty() ? "" : ", " + key + ": " + quoted(fault.names()))
-                + (fault.choice().isSingle() ? ", nth: " + fault.choice().nth() : probability(fault.choice().probability()));
+                + (fault.choice().isSingle()
+                        ? ", nth: " + fault.choice().nth()
+                        : probability(fault.choice().probability()));
     }
 
     private static String delay(ChosenFault.Delay delay) {

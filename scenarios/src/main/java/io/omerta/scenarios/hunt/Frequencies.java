@@ -38,7 +38,9 @@ final class Frequencies<K> {
 
     /** The number of all that pass a test, in runs that have any of them; at least 1. */
     double mean(Predicate<K> test) {
-        return Math.max(1, tallies.keySet().stream().filter(test).mapToDouble(this::meanOf).sum());
+        return Math.max(
+                1,
+                tallies.keySet().stream().filter(test).mapToDouble(this::meanOf).sum());
     }
 
     double meanOf(K key) {
@@ -51,8 +53,9 @@ final class Frequencies<K> {
      * was drawn less, so that none waits long for its turn.
      */
     Optional<K> draw(Predicate<K> test, RandomStream stream) {
-        List<Map.Entry<K, Tally>> all =
-                tallies.entrySet().stream().filter(entry -> test.test(entry.getKey())).toList();
+        List<Map.Entry<K, Tally>> all = tallies.entrySet().stream()
+                .filter(entry -> test.test(entry.getKey()))
+                .toList();
         if (all.isEmpty()) {
             return Optional.empty();
         }

@@ -10,7 +10,6 @@ import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
-import io.omerta.sim.record.Outcome;
 import io.omerta.sim.study.Coverage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -209,7 +208,8 @@ public final class Hunt {
             budget.take();
             return new Result(null, 0, Set.of(), 0, List.of(), 0, 0);
         }
-        ProgramTrials.requireDeterministic(Objects.requireNonNull(undisturbed.draft().load()), budget::isOver);
+        ProgramTrials.requireDeterministic(
+                Objects.requireNonNull(undisturbed.draft().load()), budget::isOver);
         take(first);
         while (found == null && !budget.isSpent() && invalidInARow <= INVALID_MAX) {
             while (runs.size() < Math.min(AHEAD_MAX, 1 + ended / RUNS_PER_AHEAD)) {
@@ -219,12 +219,15 @@ public final class Hunt {
         }
         // A run on another thread may have found something before the time ran out.
         for (Ended late : found == null && budget.isOver() ? runs.drain() : List.<Ended>of()) {
-            if (found == null && late.outcome() != null && !late.outcome().violations().isEmpty()) {
+            if (found == null
+                    && late.outcome() != null
+                    && !late.outcome().violations().isEmpty()) {
                 take(late);
             }
         }
         List<String> untried = searches.getFirst().untried().stream()
-                .filter(kind -> searches.stream().allMatch(search -> search.untried().contains(kind)))
+                .filter(kind ->
+                        searches.stream().allMatch(search -> search.untried().contains(kind)))
                 .map(FaultKind::word)
                 .toList();
         return new Result(found, covered(), anyway, unjudged, untried, endless, unrepeated);
@@ -247,8 +250,14 @@ public final class Hunt {
         RuleSearch.Proposal proposal = search.next();
         Attempt attempt = proposal.attempt;
         return () -> {
-            Attempt.Outcome outcome = isOver() ? null : attempt.run(wanted(attempt.own().scenario()), this::isOver).orElse(null);
-            return new Ended(outcome, attempt.mostEvents(), isNew -> search.learn(proposal, Objects.requireNonNull(outcome), isNew));
+            Attempt.Outcome outcome = isOver()
+                    ? null
+                    : attempt.run(wanted(attempt.own().scenario()), this::isOver)
+                            .orElse(null);
+            return new Ended(
+                    outcome,
+                    attempt.mostEvents(),
+                    isNew -> search.learn(proposal, Objects.requireNonNull(outcome), isNew));
         };
     }
 
@@ -266,7 +275,8 @@ public final class Hunt {
                 trial == null ? 0 : mostEvents(trial),
                 isNew -> {
                     if (trial != null) {
-                        RandomStreams streams = new RandomStreams(RandomStreams.replicationSeed(scenario.seed(), searches.size()));
+                        RandomStreams streams =
+                                new RandomStreams(RandomStreams.replicationSeed(scenario.seed(), searches.size()));
                         searches.add(new RuleSearch(setting, trial, steps, means, mode, streams));
                     }
                 });
@@ -291,7 +301,8 @@ public final class Hunt {
                 if (Trials.isChanged(alone) && !trials.isOwedToChanges(alone, violation.id(), run.mostEvents())) {
                     anyway.add(violation.id());
                 } else {
-                    found = new Failing(alone, violation, Objects.requireNonNull(trial).events());
+                    found = new Failing(
+                            alone, violation, Objects.requireNonNull(trial).events());
                 }
             }
         }
@@ -308,6 +319,12 @@ public final class Hunt {
 
     /** For a model that lists no transitions, the behaviours that were observed stand in for them. */
     private int covered() {
-        return seen.size() + (listsTransitions ? 0 : searches.stream().mapToInt(RuleSearch::behaviours).max().orElse(0));
+        return seen.size()
+                + (listsTransitions
+                        ? 0
+                        : searches.stream()
+                                .mapToInt(RuleSearch::behaviours)
+                                .max()
+                                .orElse(0));
     }
 }

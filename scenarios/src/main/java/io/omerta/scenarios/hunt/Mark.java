@@ -31,7 +31,8 @@ record Mark(Kind kind, String name) {
     }
 
     /** Null if no written fault can count it. */
-    @Nullable Step step() {
+    @Nullable
+    Step step() {
         return kind == Kind.RESTART || kind == Kind.HEAL ? null : Step.valueOf(kind.name());
     }
 

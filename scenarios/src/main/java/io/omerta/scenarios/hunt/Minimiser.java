@@ -125,7 +125,9 @@ public final class Minimiser {
                 : null;
         if (schedule != null) {
             // A workload that bounds its faults needs time after them, which a shorter run would lack.
-            schedule.begin(!minimiser.keepsWork && minimiser.attacker.faults() == Attacker.Faults.AIMED && minimiser.attacker.faultBound().isEmpty());
+            schedule.begin(!minimiser.keepsWork
+                    && minimiser.attacker.faults() == Attacker.Faults.AIMED
+                    && minimiser.attacker.faultBound().isEmpty());
         }
         while (!trials.budget().isSpent()) {
             ScenarioDraft before = minimiser.least.draft();

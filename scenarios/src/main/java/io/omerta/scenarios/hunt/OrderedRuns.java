@@ -22,7 +22,8 @@ final class OrderedRuns<R> implements AutoCloseable {
 
     OrderedRuns(int threads) {
         this.threads = threads;
-        this.pool = Executors.newFixedThreadPool(threads, Thread.ofPlatform().name("hunt-", 0).daemon().factory());
+        this.pool = Executors.newFixedThreadPool(
+                threads, Thread.ofPlatform().name("hunt-", 0).daemon().factory());
     }
 
     /** @param run must give the same if it is made again */
@@ -70,7 +71,11 @@ final class OrderedRuns<R> implements AutoCloseable {
     /** Waits for the runs that have begun, and gives the results of those that did not throw. */
     List<R> drain() {
         pool.close();
-        return started.stream().map(Started::result).filter(result -> !result.isCompletedExceptionally()).map(CompletableFuture::join).toList();
+        return started.stream()
+                .map(Started::result)
+                .filter(result -> !result.isCompletedExceptionally())
+                .map(CompletableFuture::join)
+                .toList();
     }
 
     @Override

@@ -41,7 +41,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         boolean awaitsReply;
 
         /** The last handler that it has seen, the number drawn for that, and whether it is waiting for its end. */
-        @Nullable Handler handler;
+        @Nullable
+        Handler handler;
 
         double lot;
         boolean isWaiting;
@@ -89,7 +90,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         this.arena = arena;
         this.kernel = network.kernel();
         this.steps = steps;
-        this.injector = new FaultInjector(kernel, network.conditions(), network.control(), network.population(), streams);
+        this.injector =
+                new FaultInjector(kernel, network.conditions(), network.control(), network.population(), streams);
         this.stream = streams.stream("hunt.reactions");
         this.rules = rules.stream().map(Armed::new).toList();
         steps.listen(this::onStep);
@@ -106,10 +108,16 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         Fault.InFlight kept = Fault.InFlight.DELIVER;
         long end = arena.endNanos();
         return switch (rule.kind()) {
-            case PARTITION -> new Fault.Partition(0, end, Fault.PartitionShape.SYMMETRIC, List.of(nobody, nobody), 0, kept);
+            case PARTITION ->
+                new Fault.Partition(0, end, Fault.PartitionShape.SYMMETRIC, List.of(nobody, nobody), 0, kept);
             case CRASH, DISK_LOSS -> new Fault.Crash(0, end, nobody, rule.kind() == FaultKind.DISK_LOSS, kept);
             case CRASH_STOP -> new Fault.Crash(0, Fault.FOREVER, nobody, false, kept);
-            default -> new Fault.Slow(0, end, nobody, rule instanceof Rule.AtStep at ? at.effect().lingerNanos() : 0);
+            default ->
+                new Fault.Slow(
+                        0,
+                        end,
+                        nobody,
+                        rule instanceof Rule.AtStep at ? at.effect().lingerNanos() : 0);
         };
     }
 
@@ -123,7 +131,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
     }
 
     boolean hasEndlessRule() {
-        return rules.stream().anyMatch(armed -> armed.rule instanceof Rule.AtStep && armed.firings == Hunt.RULE_FIRINGS_MAX);
+        return rules.stream()
+                .anyMatch(armed -> armed.rule instanceof Rule.AtStep && armed.firings == Hunt.RULE_FIRINGS_MAX);
     }
 
     private long soon() {
@@ -131,7 +140,9 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
     }
 
     private boolean mayFire(Armed armed) {
-        return firings < FIRINGS_MAX && armed.firings < Math.min(Hunt.RULE_FIRINGS_MAX, armed.rule.most()) && !armed.awaitsReply;
+        return firings < FIRINGS_MAX
+                && armed.firings < Math.min(Hunt.RULE_FIRINGS_MAX, armed.rule.most())
+                && !armed.awaitsReply;
     }
 
     private void onStep(Handler handler) {
@@ -158,7 +169,10 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
             armed.isWaiting = false;
         }
         double lot = armed.lot;
-        if (!armed.isWaiting && kernel.now() < arena.endNanos() && mayFire(armed) && lot < rule.when().applyAsDouble(handler)) {
+        if (!armed.isWaiting
+                && kernel.now() < arena.endNanos()
+                && mayFire(armed)
+                && lot < rule.when().applyAsDouble(handler)) {
             armed.isWaiting = true;
             kernel.scheduleControl(kernel.now(), "rule", () -> {
                 if (mayFire(armed) && lot < rule.when().applyAsDouble(handler)) {
@@ -251,11 +265,17 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         for (Armed armed : rules) {
             if (armed.rule instanceof Rule.AtStep rule) {
                 for (Firing firing : armed.open) {
-                    if (firing.links != null && firing.atNanos <= now && now < firing.endNanos && rule.effect().holds(firing.links, from, to)) {
+                    if (firing.links != null
+                            && firing.atNanos <= now
+                            && now < firing.endNanos
+                            && rule.effect().holds(firing.links, from, to)) {
                         return keep(rule.kind(), new Series(from, to, type), firing);
                     }
                 }
-            } else if (armed.rule instanceof Rule.AtArrival rule && rule.type().equals(type) && mayFire(armed) && stream.nextBernoulli(rule.chance())) {
+            } else if (armed.rule instanceof Rule.AtArrival rule
+                    && rule.type().equals(type)
+                    && mayFire(armed)
+                    && stream.nextBernoulli(rule.chance())) {
                 long end = Math.min(now + rule.lengthNanos(), deadline(armed, now, 1));
                 if (end > now) {
                     return keep(rule.kind(), new Series(from, to, type), open(armed, to, now, end));

@@ -110,14 +110,16 @@ final class RuleDraws {
     /** The kinds that are worth a further rule in a run that has these. */
     List<FaultKind> kindsAfter(List<Rule> rules) {
         List<FaultKind> allowed = model.after(isCounted ? kinds(rules) : List.of());
-        List<FaultKind> useful = allowed.stream().filter(kind -> share(kind) > 0).toList();
+        List<FaultKind> useful =
+                allowed.stream().filter(kind -> share(kind) > 0).toList();
         return useful.isEmpty() ? allowed : useful;
     }
 
     /** The kinds without which a search has not tried its model: the common ones, or if it has none, all that can act. */
     List<FaultKind> mainKinds() {
         List<FaultKind> useful = kindsAfter(List.of());
-        List<FaultKind> common = useful.stream().filter(kind -> share(kind) >= COMMON_SHARE).toList();
+        List<FaultKind> common =
+                useful.stream().filter(kind -> share(kind) >= COMMON_SHARE).toList();
         return common.isEmpty() ? useful : common;
     }
 
@@ -145,7 +147,8 @@ final class RuleDraws {
     /** Adds a rule, if the model has room for one. */
     void addAny(List<Rule> rules) {
         List<FaultKind> kinds = kindsAfter(rules);
-        double lot = stream.nextDouble() * kinds.stream().mapToDouble(this::share).sum();
+        double lot =
+                stream.nextDouble() * kinds.stream().mapToDouble(this::share).sum();
         for (FaultKind kind : kinds) {
             lot -= share(kind);
             if (lot <= 0 || kind == kinds.getLast()) {
@@ -162,7 +165,11 @@ final class RuleDraws {
             rules.add(atStep(kind, rules));
         } else if (holds || (kind == FaultKind.DUPLICATE_MESSAGE && mayHold && draws.chance(0.35))) {
             rules.add(atArrival(kind, rules));
-        } else if (kind.isOfMessage() || kind == FaultKind.DISK || !reacts || marks.keys().isEmpty() || draws.chance(0.15)) {
+        } else if (kind.isOfMessage()
+                || kind == FaultKind.DISK
+                || !reacts
+                || marks.keys().isEmpty()
+                || draws.chance(0.15)) {
             rules.add(planned(kind));
         } else if (kind.isCrash() && kind != FaultKind.CRASH_STOP && !isPlan && draws.chance(0.5)) {
             rules.add(new Rule.Planned(kind, List.of(crashAfter(kind))));
@@ -170,7 +177,11 @@ final class RuleDraws {
             rules.add(atStep(kind, rules));
         }
         boolean hasDisks = rules.stream().anyMatch(rule -> rule.kind() == FaultKind.DISK);
-        if (kind == FaultKind.CRASH && !isCounted && !hasDisks && kindsAfter(rules).contains(FaultKind.DISK) && draws.chance(0.6)) {
+        if (kind == FaultKind.CRASH
+                && !isCounted
+                && !hasDisks
+                && kindsAfter(rules).contains(FaultKind.DISK)
+                && draws.chance(0.6)) {
             rules.add(planned(FaultKind.DISK));
         }
     }
@@ -191,7 +202,8 @@ final class RuleDraws {
             long at = isLasting ? 0 : time(effect.lingerNanos());
             long room = Math.max(1, arena.deadline(kind, at, effect.lingerNanos()) - at);
             int node = draws.oneOf(arena.busiest());
-            faults.add(effect.fault(effect.aim(node, node, arena, stream), at, isLasting ? room : Math.min(room, length(kind)), arena));
+            faults.add(effect.fault(
+                    effect.aim(node, node, arena, stream), at, isLasting ? room : Math.min(room, length(kind)), arena));
         }
         return new Rule.Planned(kind, faults);
     }
@@ -201,14 +213,18 @@ final class RuleDraws {
         long end = Math.max(1, Math.min(arena.endNanos(), arena.healedNanos() - lingerNanos));
         double nanos = arena.busyNanos() > 0 && draws.chance(0.6)
                 ? stream.nextDouble() * arena.busyNanos()
-                : !moments.isEmpty() && draws.chance(0.8) ? draws.oneOf(moments) + stream.nextDouble() * delay : stream.nextDouble() * end;
+                : !moments.isEmpty() && draws.chance(0.8)
+                        ? draws.oneOf(moments) + stream.nextDouble() * delay
+                        : stream.nextDouble() * end;
         long time = (long) nanos % end;
         return BigDecimal.valueOf(time).round(FOUR_DIGITS).longValue();
     }
 
     /** A restart is mostly so short that the node misses nothing, and has only lost its memory. */
     private long length(FaultKind kind) {
-        return kind.isCrash() && draws.chance(0.55) ? draws.nanos(delay / 100.0, delay) : draws.longer(delay, arena.longestNanos());
+        return kind.isCrash() && draws.chance(0.55)
+                ? draws.nanos(delay / 100.0, delay)
+                : draws.longer(delay, arena.longestNanos());
     }
 
     /** The faults that a rule may cause: in a model that counts them, one or a few. */
@@ -287,8 +303,10 @@ final class RuleDraws {
     private Fault frailDisks() {
         boolean isSlow = draws.chance(0.6);
         long flush = isSlow ? draws.nanos(delay, Math.min(6 * delay, arena.latestNanos())) : DiskFault.USUAL_TIME;
-        Unflushed unflushed = isSlow && stream.nextBoolean() ? Unflushed.ANY : draws.chance(0.7) ? Unflushed.LOSE : Unflushed.TEAR;
-        return new DiskFault(0, Math.max(1, arena.deadline(FaultKind.DISK, 0, flush)), arena.allServers(), unflushed, flush);
+        Unflushed unflushed =
+                isSlow && stream.nextBoolean() ? Unflushed.ANY : draws.chance(0.7) ? Unflushed.LOSE : Unflushed.TEAR;
+        return new DiskFault(
+                0, Math.max(1, arena.deadline(FaultKind.DISK, 0, flush)), arena.allServers(), unflushed, flush);
     }
 
     /** Unlike a crash at a time, this one lets all leave that the step has sent. */
@@ -297,7 +315,9 @@ final class RuleDraws {
         Mark mark = mark(each -> isWrite ? each.kind() == Mark.Kind.WRITE : each.step() != null);
         double count = marks.mean(mark::covers);
         // A fault that a quorum must suffer at once needs a high rate; a protocol that is slow to recover, a low one.
-        double chance = stream.nextBoolean() && count < 1_000 && !arena.isBounded() ? draws.between(0.2, 0.7) : Math.min(0.5, draws.between(2, 40) / count);
+        double chance = stream.nextBoolean() && count < 1_000 && !arena.isBounded()
+                ? draws.between(0.2, 0.7)
+                : Math.min(0.5, draws.between(2, 40) / count);
         long downtime = draws.chance(0.7)
                 ? draws.nanos(delay / 100.0, delay / 4.0)
                 : draws.nanos(delay, arena.endNanos() / Math.max(4, isCounted ? 1 : chance * count));
@@ -347,7 +367,9 @@ final class RuleDraws {
                 ? 0
                 : isCopy && stream.nextBoolean()
                         ? draws.nanos(delay / 10.0, delay)
-                        : Math.max(draws.longer(2 * delay, arena.latestNanos()), draws.longer(2 * delay, arena.latestNanos()));
+                        : Math.max(
+                                draws.longer(2 * delay, arena.latestNanos()),
+                                draws.longer(2 * delay, arena.latestNanos()));
         long at = !isCounted && !arena.isBounded() && draws.chance(0.85) ? 0 : time(late);
         return kind.ofMessages(
                 at,

@@ -71,7 +71,9 @@ final class RuleSearch {
     RuleSearch(Setting setting, Trial undisturbed, RunSteps steps, Means means, Hunt.Mode mode, RandomStreams streams) {
         Scenario scenario = setting.scenario();
         Attacker attacker = Attacker.of(scenario);
-        FaultModel model = attacker.faults() == Attacker.Faults.NONE ? FaultModel.NONE : mode.isOfPlans() ? means.faults() : means.faults().widened();
+        FaultModel model = attacker.faults() == Attacker.Faults.NONE
+                ? FaultModel.NONE
+                : mode.isOfPlans() ? means.faults() : means.faults().widened();
         this.setting = setting;
         this.eager = mode.isOfPlans() ? List.of() : setting.withEagerClients(undisturbed);
         this.mode = mode;
@@ -80,13 +82,22 @@ final class RuleSearch {
         this.mostEvents = Hunt.mostEvents(undisturbed);
         this.stream = streams.stream("hunt.rules");
         this.draws = new FaultDraws(stream);
-        this.rules = new RuleDraws(arena, model, steps, attacker.faults() == Attacker.Faults.AIMED, mode.isOfPlans(), stream);
-        List<String> nodes = (isLarge() ? arena.busiest().stream() : IntStream.range(0, arena.nodes().count()).boxed())
+        this.rules = new RuleDraws(
+                arena, model, steps, attacker.faults() == Attacker.Faults.AIMED, mode.isOfPlans(), stream);
+        List<String> nodes = (isLarge()
+                        ? arena.busiest().stream()
+                        : IntStream.range(0, arena.nodes().count()).boxed())
                 .map(arena.nodes()::id)
                 .toList();
         this.moves = attacker.moves(new Moves.Context(
-                nodes, Objects.requireNonNullElse(means.controls(), nodes), undisturbed.endNanos(), mode.isOfPlans(), streams));
-        this.choices = moves.choices().stream().map(options -> options.isEmpty() ? List.of("") : options).toList();
+                nodes,
+                Objects.requireNonNullElse(means.controls(), nodes),
+                undisturbed.endNanos(),
+                mode.isOfPlans(),
+                streams));
+        this.choices = moves.choices().stream()
+                .map(options -> options.isEmpty() ? List.of("") : options)
+                .toList();
         for (List<String> options : choices) {
             Set<String> distinct = new LinkedHashSet<>(options);
             untaken.add(new ArrayList<>(distinct.size() <= FEW_OPTIONS ? distinct : Set.of()));
@@ -101,12 +112,16 @@ final class RuleSearch {
 
     Proposal next() {
         boolean isFirst = proposed++ < FIRST_RUNS && !mode.isOfPlans();
-        boolean varies = mode.hasFeedback() && proposed > FIRST_RUNS && !parents.isEmpty() && stream.nextInt(2 + moves.freshRuns()) == 0;
+        boolean varies = mode.hasFeedback()
+                && proposed > FIRST_RUNS
+                && !parents.isEmpty()
+                && stream.nextInt(2 + moves.freshRuns()) == 0;
         Recipe recipe = varies ? varied(draws.oneOf(parents)) : fresh(isFirst);
         List<ScenarioChange> changes = recipe.options().isEmpty() ? List.of() : moves.changes(recipe.options());
         // Another seed draws other roles, and in a large network the nodes that the moves name would be bystanders.
         boolean keepsSeed = isLarge() && !changes.isEmpty() && draws.chance(0.75);
-        boolean needsSpare = !recipe.rules().isEmpty() && recipe.rules().stream().noneMatch(Rule.Planned.class::isInstance);
+        boolean needsSpare =
+                !recipe.rules().isEmpty() && recipe.rules().stream().noneMatch(Rule.Planned.class::isInstance);
         return new Proposal(
                 new Attempt(
                         arena,
@@ -130,13 +145,20 @@ final class RuleSearch {
                 drawn.add(rules.planned(kind));
             }
         }
-        boolean isMoved = hasMoves && (proposed <= FIRST_RUNS || draws.chance(0.8) || rules.kindsAfter(List.of()).isEmpty());
+        boolean isMoved = hasMoves
+                && (proposed <= FIRST_RUNS
+                        || draws.chance(0.8)
+                        || rules.kindsAfter(List.of()).isEmpty());
         // Faults often end the work that a move needs.
         if (drawn.isEmpty() && !(isMoved && stream.nextBoolean())) {
             rules.fill(drawn);
         }
         List<String> options = List.of();
-        for (int i = 0; isMoved && i < MOVE_DRAWS && (options.isEmpty() || moves.changes(options).isEmpty()); i++) {
+        for (int i = 0;
+                isMoved
+                        && i < MOVE_DRAWS
+                        && (options.isEmpty() || moves.changes(options).isEmpty());
+                i++) {
             options = IntStream.range(0, choices.size()).mapToObj(this::option).toList();
         }
         return new Recipe(drawn, options);
@@ -151,13 +173,15 @@ final class RuleSearch {
     private Recipe varied(Recipe parent) {
         List<Rule> changed = new ArrayList<>(parent.rules());
         List<String> options = new ArrayList<>(parent.options());
-        if (!options.isEmpty() && (stream.nextBoolean() || rules.kindsAfter(List.of()).isEmpty())) {
+        if (!options.isEmpty()
+                && (stream.nextBoolean() || rules.kindsAfter(List.of()).isEmpty())) {
             List<ScenarioChange> before = moves.changes(options);
             for (int i = 0; i < MOVE_DRAWS && moves.changes(options).equals(before); i++) {
                 int choice = stream.nextInt(options.size());
                 options.set(choice, option(choice));
             }
-        } else if (!changed.isEmpty() && (rules.kindsAfter(changed).isEmpty() || (changed.size() > 1 && stream.nextBoolean()))) {
+        } else if (!changed.isEmpty()
+                && (rules.kindsAfter(changed).isEmpty() || (changed.size() > 1 && stream.nextBoolean()))) {
             changed.remove(stream.nextInt(changed.size()));
             if (changed.isEmpty()) {
                 rules.addAny(changed);

@@ -137,7 +137,9 @@ final class RunSteps implements ScenarioReplication.TraceWatch, Triggers.Observe
     }
 
     private Tally tally(Mark mark) {
-        return marks.size() < ENTRIES_MAX ? marks.computeIfAbsent(mark, Tally::new) : marks.getOrDefault(mark, new Tally(mark));
+        return marks.size() < ENTRIES_MAX
+                ? marks.computeIfAbsent(mark, Tally::new)
+                : marks.getOrDefault(mark, new Tally(mark));
     }
 
     private void add(int node, Tally tally) {

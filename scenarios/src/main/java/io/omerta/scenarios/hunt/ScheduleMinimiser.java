@@ -300,7 +300,9 @@ final class ScheduleMinimiser {
         List<String> byTime = entries(Naming.BY_TIME);
         // Only for the last operations: a reader learns more from a crash that names its step.
         List<String> byClock = subject.least().length(OPERATIONS) <= 2 ? entries(Naming.BY_CLOCK) : byTime;
-        return Stream.of(byTime, byOrder, byClock).distinct().anyMatch(faults -> attempt(with(faults).without(OPERATIONS, from, to)));
+        return Stream.of(byTime, byOrder, byClock)
+                .distinct()
+                .anyMatch(faults -> attempt(with(faults).without(OPERATIONS, from, to)));
     }
 
     /** Tries to remove each half of a list, then each quarter, and so on; later entries first, since earlier ones do not need them. */

@@ -36,7 +36,10 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
         Adversary adversary = Adversary.of(scenario);
         List<Scenario> worlds = adversary.vary().isEmpty()
                 ? List.of(scenario)
-                : adversary.worlds(scenario, scenario.seed(), DRAWN_MAX).map(Adversary.World::scenario).toList();
+                : adversary
+                        .worlds(scenario, scenario.seed(), DRAWN_MAX)
+                        .map(Adversary.World::scenario)
+                        .toList();
         ScenarioDraft written = FirstFailure.alone(scenario);
         return IntStream.range(0, scenario.swarm() == null ? worlds.size() : 4 * DRAWN_MAX)
                 .mapToObj(i -> worlds.get(i % worlds.size()).of(RandomStreams.replicationSeed(scenario.seed(), i)))
@@ -54,7 +57,8 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
             keys.addAll(List.of(TIMEOUT, INTERVAL));
         }
         ScenarioDraft draft = ScenarioDraft.of(scenario);
-        IntStream.range(0, draft.length("swarm.omit")).forEach(i -> keys.add(String.valueOf(draft.value("swarm.omit[" + i + "]"))));
+        IntStream.range(0, draft.length("swarm.omit"))
+                .forEach(i -> keys.add(String.valueOf(draft.value("swarm.omit[" + i + "]"))));
         for (String list : List.of("swarm.vary", Adversary.KEY + ".vary")) {
             for (int i = 0; i < draft.length(list); i++) {
                 keys.add(String.valueOf(draft.value(list + "[" + i + "].key")));
@@ -75,7 +79,10 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
     List<Setting> withEagerClients(Trial undisturbed) {
         ClientsSpec clients = ClientsSpec.of(scenario.mesh().workload());
         // More work could keep correct replicas from agreeing by the final reads.
-        if (clients == null || clients.operations() != null || clients.service().isEventuallyConsistent() || !draft.has(TIMEOUT)) {
+        if (clients == null
+                || clients.operations() != null
+                || clients.service().isEventuallyConsistent()
+                || !draft.has(TIMEOUT)) {
             return List.of();
         }
         long[] taken = HistoryTable.rows(undisturbed.tables()).stream()
@@ -84,29 +91,41 @@ record Setting(ScenarioDraft draft, Scenario scenario) {
                 .sorted()
                 .toArray();
         long usual = taken.length == 0 ? clients.timeoutNanos() : taken[taken.length * 3 / 4];
-        long timeout = Math.min(clients.timeoutNanos(), FaultDraws.rounded(Math.max(clients.untilNanos() / 20.0, 3.0 * usual)));
+        long timeout = Math.min(
+                clients.timeoutNanos(), FaultDraws.rounded(Math.max(clients.untilNanos() / 20.0, 3.0 * usual)));
         ScenarioDraft impatient = draft.with(TIMEOUT, FaultDraws.text(timeout));
-        ScenarioDraft busy = draft.has(INTERVAL) ? impatient.with(INTERVAL, FaultDraws.text(FaultDraws.rounded(clients.intervalNanos() / 3.0))) : impatient;
+        ScenarioDraft busy = draft.has(INTERVAL)
+                ? impatient.with(INTERVAL, FaultDraws.text(FaultDraws.rounded(clients.intervalNanos() / 3.0)))
+                : impatient;
         return Stream.of(impatient, busy).flatMap(eager -> of(eager).stream()).toList();
     }
 
     /** With a seed and further faults, as {@link #written} would load. Its text does not know. */
     Scenario with(long seed, List<Fault> added) {
         Subject.Mesh mesh = scenario.mesh();
-        List<Fault> faults = Stream.concat(mesh.faults().stream(), added.stream()).toList();
+        List<Fault> faults =
+                Stream.concat(mesh.faults().stream(), added.stream()).toList();
         Recovery own = mesh.recovery();
         Recovery recovery = own == null
                 ? null
                 : new Recovery(
-                        own.healedNanos() - Arena.healedAt(mesh.faults()) + Arena.healedAt(faults), own.sessions(), own.intervalNanos());
-        return scenario.with(new Subject.Mesh(mesh.network(), mesh.workload(), faults, recovery, mesh.agents())).withSeed(seed);
+                        own.healedNanos() - Arena.healedAt(mesh.faults()) + Arena.healedAt(faults),
+                        own.sessions(),
+                        own.intervalNanos());
+        return scenario.with(new Subject.Mesh(mesh.network(), mesh.workload(), faults, recovery, mesh.agents()))
+                .withSeed(seed);
     }
 
     ScenarioDraft written(long seed, List<Fault> added) {
         ScenarioDraft seeded = draft.with("seed", Long.toString(seed));
-        Stream<String> own = IntStream.range(0, draft.length("faults")).mapToObj(i -> String.valueOf(draft.yaml("faults[" + i + "]")));
+        Stream<String> own = IntStream.range(0, draft.length("faults"))
+                .mapToObj(i -> String.valueOf(draft.yaml("faults[" + i + "]")));
         return added.isEmpty()
                 ? seeded
-                : seeded.with("faults", Stream.concat(own, added.stream().map(FaultText::of)).toList().toString());
+                : seeded.with(
+                        "faults",
+                        Stream.concat(own, added.stream().map(FaultText::of))
+                                .toList()
+                                .toString());
     }
 }

@@ -125,7 +125,10 @@ public record Trial(
 
     private static @Nullable Trial of(
             Function<RunContext, RunOutcome> runner,
-            Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
+            Scenario scenario,
+            long mostEvents,
+            BooleanSupplier isOver,
+            ScenarioReplication.TraceWatch watch) {
         CancellationToken tooLong = new CancellationToken();
         AtomicLong executed = new AtomicLong();
         RunContext context = new RunContext(

@@ -32,8 +32,13 @@ final class AdversarySchema {
 
     private static final Key<String> BRIEFING = Key.optional(
             "briefing",
-            TextSchema.free("the path of a text file", "raft.md").refine((path, node, reading) -> reading.files()
-                    .read(path, new NamedFiles.Wanted("briefing", "briefing", 1 << 18, ""), node.span(), reading)),
+            TextSchema.free("the path of a text file", "raft.md")
+                    .refine((path, node, reading) -> reading.files()
+                            .read(
+                                    path,
+                                    new NamedFiles.Wanted("briefing", "briefing", 1 << 18, ""),
+                                    node.span(),
+                                    reading)),
             "the model's source and settings",
             "A file that explains the protocol to a language model. Properties and moves are always added.");
     private static final Key<List<String>> CONTROLS = Key.optional(

@@ -87,7 +87,8 @@ public record Scenario(
         return with(seed, subject, text, variants, swarm);
     }
 
-    private Scenario with(long otherSeed, Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
+    private Scenario with(
+            long otherSeed, Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
         return new Scenario(
                 name,
                 title,

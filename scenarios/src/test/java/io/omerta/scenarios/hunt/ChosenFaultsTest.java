@@ -149,8 +149,13 @@ class ChosenFaultsTest {
         assertEquals(1, schedules.stream().filter(List::isEmpty).count());
         assertTrue(schedules.stream().anyMatch(faults -> faults.size() > 3));
         all.forEach(fault -> assertTrue(fault.healedAt() <= healed, fault::toString));
-        assertTrue(all.stream().anyMatch(fault -> fault instanceof ChosenFault chosen && !chosen.names().isEmpty()));
-        List<Fault> rates = all.stream().filter(fault -> fault instanceof ChosenFault chosen && !chosen.choice().isSingle()).toList();
+        assertTrue(all.stream()
+                .anyMatch(fault ->
+                        fault instanceof ChosenFault chosen && !chosen.names().isEmpty()));
+        List<Fault> rates = all.stream()
+                .filter(fault ->
+                        fault instanceof ChosenFault chosen && !chosen.choice().isSingle())
+                .toList();
         return rates.size() - rates.stream().distinct().count();
     }
 

@@ -39,17 +39,27 @@ class RulesTest {
     }
 
     private static Effect effect(FaultKind kind) {
-        return new Effect(kind, Effect.Whom.ACTOR, Effect.Rest.SERVERS, Effect.Direction.BOTH, Fault.InFlight.DROP, 0, 1);
+        return new Effect(
+                kind, Effect.Whom.ACTOR, Effect.Rest.SERVERS, Effect.Direction.BOTH, Fault.InFlight.DROP, 0, 1);
     }
 
     private static Rule rule(Mark when, FaultKind kind, long lengthNanos, @Nullable Mark until) {
-        return new Rule.AtStep(handler -> handler.has(when) ? 1 : 0, 0, effect(kind), lengthNanos, until, false, false, Integer.MAX_VALUE);
+        return new Rule.AtStep(
+                handler -> handler.has(when) ? 1 : 0,
+                0,
+                effect(kind),
+                lengthNanos,
+                until,
+                false,
+                false,
+                Integer.MAX_VALUE);
     }
 
     private static Attempt.Outcome run(Rule... rules) {
         Setting setting = Setting.of(FirstFailure.alone(raft())).orElseThrow();
         Arena arena = Arena.of(setting.scenario(), FaultModel.DEFAULT, 10 * SECOND, new RunSteps(5));
-        return new Attempt(arena, setting, null, List.of(), 1, List.of(rules), null, Long.MAX_VALUE, false, false, false)
+        return new Attempt(
+                        arena, setting, null, List.of(), 1, List.of(rules), null, Long.MAX_VALUE, false, false, false)
                 .run(property -> true, () -> false)
                 .orElseThrow();
     }
@@ -83,7 +93,8 @@ class RulesTest {
     void aRuleThatSetsItselfOffIsStopped() {
         Rule first = new Rule.Planned(
                 FaultKind.CRASH,
-                List.of(new Fault.Crash(SECOND, 1_000, new NodeSelector.Ids(List.of("node_0")), false, Fault.InFlight.DROP)));
+                List.of(new Fault.Crash(
+                        SECOND, 1_000, new NodeSelector.Ids(List.of("node_0")), false, Fault.InFlight.DROP)));
 
         Attempt.Outcome outcome = run(first, rule(new Mark(Mark.Kind.RESTART, ""), FaultKind.CRASH, 10_000, null));
 
@@ -104,12 +115,18 @@ class RulesTest {
             assertTrue(trial.trace().isEmpty() || trial.trace().equals(again.trace()), draft::text);
             traced.add(!trial.trace().isEmpty());
             if (trial.trace().isEmpty()) {
-                written(draft).mesh().faults().forEach(fault -> types.add(fault.getClass().getSimpleName()));
+                written(draft)
+                        .mesh()
+                        .faults()
+                        .forEach(fault -> types.add(fault.getClass().getSimpleName()));
             }
         });
 
-        assertTrue(Collections.frequency(traced, true) > 5 && Collections.frequency(traced, false) > 5, traced::toString);
-        assertTrue(types.containsAll(List.of("Partition", "Crash", "Pause", "Clock", "DelayMessage", "DuplicateMessage")), types::toString);
+        assertTrue(
+                Collections.frequency(traced, true) > 5 && Collections.frequency(traced, false) > 5, traced::toString);
+        assertTrue(
+                types.containsAll(List.of("Partition", "Crash", "Pause", "Clock", "DelayMessage", "DuplicateMessage")),
+                types::toString);
     }
 
     private static List<String> search(int threads) {

@@ -50,7 +50,8 @@ final class LateMessages implements NodeLifecycle {
         Triggers.Kept kept = isReliable || fate.delayNanos() > 0 ? null : triggers.keep(from, to, kind.traffic.kind());
         if (kept != null) {
             Object late = kept.isCopy() ? endpoints.duplicate(kind, from, to, payload, body) : body;
-            long handle = kernel.schedule(kept.untilNanos(), EventKernel.CONTROL, kind.delivery, to, payload, envelope, sentAt, late);
+            long handle = kernel.schedule(
+                    kept.untilNanos(), EventKernel.CONTROL, kind.delivery, to, payload, envelope, sentAt, late);
             kept.release().accept(nanos -> kernel.move(handle, kind.delivery, nanos, kind.delivery));
             return !kept.isCopy();
         }

@@ -59,7 +59,8 @@ public final class Triggers {
     /** Keeps datagrams back for a time that is not known when they arrive; for a search whose faults react to the run. */
     public interface Keeper {
         /** Is asked about each datagram that no fault has lost or delayed, after the observers have seen it; null to let it pass. */
-        @Nullable Kept keep(int from, int to, String type);
+        @Nullable
+        Kept keep(int from, int to, String type);
     }
 
     /**
