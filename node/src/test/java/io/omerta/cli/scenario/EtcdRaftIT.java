@@ -40,7 +40,7 @@ class EtcdRaftIT {
                 "hunt key-value",
                 user.omerta(
                         1,
-                        "hunt ~/key-value.yaml --faults partition=2 --seed 2 --runs 2000 --to ~/stale.yaml",
+                        "hunt ~/key-value.yaml --faults partition=2 --seed 4 --runs 2000 --to ~/stale.yaml",
                         "workload.settings.leader_reads_alone=true"));
         user.omerta(1, "run ~/stale.yaml");
         // The corrected leader may leave that read unanswered, so others have to show the value.
