@@ -105,6 +105,10 @@ public final class FaultModel {
         return other.usually(unasked);
     }
 
+    boolean namesKinds() {
+        return given.kinds();
+    }
+
     /** Whether a run may have any number of faults. */
     boolean isUnlimited() {
         return total == UNLIMITED;

@@ -86,7 +86,7 @@ final class RuleDraws {
         return marks.keys().stream().anyMatch(mark -> mark.kind() == Mark.Kind.WRITE);
     }
 
-    /** The weight of a kind. Kinds that others nearly cover, or that cannot act here, are rare. */
+    /** The share of runs that have a kind. Kinds that others nearly cover, or that cannot act here, are rare. */
     private double share(FaultKind kind) {
         return switch (kind) {
             case CRASH, CRASH_STOP, DISK_LOSS, DELAY_MESSAGE -> 0.55;
@@ -99,6 +99,11 @@ final class RuleDraws {
             case CLOG, SLOW -> 0.05;
             case DUPLICATE, REORDER -> 0.03;
         };
+    }
+
+    /** A kind that the user has named is never rare. */
+    private double weight(FaultKind kind) {
+        return model.namesKinds() ? Math.max(COMMON_SHARE, share(kind)) : share(kind);
     }
 
     private static List<FaultKind> kinds(List<Rule> rules) {
@@ -148,9 +153,9 @@ final class RuleDraws {
     void addAny(List<Rule> rules) {
         List<FaultKind> kinds = kindsAfter(rules);
         double lot =
-                stream.nextDouble() * kinds.stream().mapToDouble(this::share).sum();
+                stream.nextDouble() * kinds.stream().mapToDouble(this::weight).sum();
         for (FaultKind kind : kinds) {
-            lot -= share(kind);
+            lot -= weight(kind);
             if (lot <= 0 || kind == kinds.getLast()) {
                 add(kind, rules);
                 return;
