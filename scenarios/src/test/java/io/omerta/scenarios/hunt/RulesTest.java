@@ -132,7 +132,7 @@ class RulesTest {
     private static List<String> search(int threads) {
         List<String> runs = new ArrayList<>();
         Hunt.Result result = Hunt.run(
-                raft("workload.bug=vote-not-persisted", "seed=4"),
+                raft("workload.bug=vote-not-persisted", "seed=8"),
                 Set.of(),
                 new Trials(runs(1_000), threads),
                 (draft, trial, covered) -> runs.add(draft + " " + covered));
