@@ -32,8 +32,7 @@ class HuntCommandTest {
             SmallScenario.expecting("- {id: quick, metric: gossip.t90, over: every, at_most: 1}");
 
     /** The delay of the first replication is 127 ms, and the mean of all 159 ms. */
-    private static final String MIXED =
-            """
+    private static final String MIXED = """
             schema_version: 1
             name: mixed
             replications: 5
@@ -63,10 +62,16 @@ class HuntCommandTest {
     }
 
     @Test
-    void aHuntSaysThatItLeavesTheSwarmOut() {
-        run("hunt", PREY + "swarm: {vary: [{key: workload.fanout, values: [2, 3]}]}\n", "--runs=1", "--to={}/f.yaml");
+    void aHuntTriesTheSettingsThatTheScenarioDeclares() throws IOException {
+        String quiet = SmallScenario.expecting("- {id: quiet, metric: network.sent, over: every, at_most: 1000}");
+        String vary = ": {vary: [{key: workload.messages, values: [1, 900]}]}\n";
 
-        assertTrue(transcript.err().contains("the fuzzer ignores \"swarm\""), transcript.err());
+        assertEquals(0, run("hunt", quiet, "--runs=9", "--faults=none", "--to={}/none/f.yaml"), transcript.err());
+        for (String block : List.of("swarm", "adversary")) {
+            String[] options = {"--runs=9", "--faults=none", "--budget=1h", "--to={}/" + block + ".yaml"};
+            assertEquals(1, run("hunt", quiet + block + vary, options), transcript.err());
+        }
+        assertTrue(tries().getFirst().endsWith(",workload.messages"), transcript::err);
     }
 
     @Test
@@ -134,8 +139,7 @@ class HuntCommandTest {
                         .replace("parameters (", "parameters ( AGAIN = 1 milliseconds")
                         .replace("state DEAF terminal", "state DEAF idle")
                         .replace("LISTENING -> DEAF", "DEAF -> DEAF on timeout(AGAIN)\n    LISTENING -> DEAF"));
-        String storm =
-                """
+        String storm = """
                 schema_version: 1
                 duration: 10 min
                 network: {preset: omerta, nodes: 3, loss: off}
@@ -279,10 +283,7 @@ class HuntCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             hunt     | --budget=0s        | invalid value for option '--budget': '0s' is not a time above 0
             hunt     | --runs=0           | invalid value for option '--runs': '0' is not a whole number from 1
             minimize | --runs=-3          | invalid value for option '--runs': '-3' is not a whole number from 1

@@ -32,8 +32,13 @@ final class AdversarySchema {
 
     private static final Key<String> BRIEFING = Key.optional(
             "briefing",
-            TextSchema.free("the path of a text file", "raft.md").refine((path, node, reading) -> reading.files()
-                    .read(path, new NamedFiles.Wanted("briefing", "briefing", 1 << 18, ""), node.span(), reading)),
+            TextSchema.free("the path of a text file", "raft.md")
+                    .refine((path, node, reading) -> reading.files()
+                            .read(
+                                    path,
+                                    new NamedFiles.Wanted("briefing", "briefing", 1 << 18, ""),
+                                    node.span(),
+                                    reading)),
             "the model's source and settings",
             "A file that explains the protocol to a language model. Properties and moves are always added.");
     private static final Key<List<String>> CONTROLS = Key.optional(
@@ -66,7 +71,7 @@ final class AdversarySchema {
             "vary",
             new ListSchema<>("settings", SweepSchema.AXIS, 0, 100),
             "[]",
-            "Settings from which \"omerta redteam --worlds\" draws its worlds.");
+            "Settings from which \"omerta redteam --worlds\" draws its worlds, and that \"omerta hunt\" varies.");
 
     private static final double SERVED_SHARE = 0.75;
     private static final Key<Double> SERVED = Key.optional(

@@ -132,9 +132,16 @@ class ChosenFaultsTest {
         assertEquals(Set.of("DelayMessage", "DropMessage"), kinds);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anyNumberOfFaultsHasHealedInTimeAndOnlyGuidanceNamesMessages(boolean isGuided) {
+    @Test
+    void anyNumberOfFaultsHasHealedInTimeAndFeedbackRepeatsEarlierRules() {
+        long guided = repeatedFaults(true);
+        long unguided = repeatedFaults(false);
+
+        assertTrue(guided > 3 * unguided + 3, guided + " against " + unguided);
+    }
+
+    /** How many faults with a probability are the same as in another run, with all their drawn numbers. */
+    private static long repeatedFaults(boolean isGuided) {
         long healed = 20 * VirtualTime.SECOND;
         List<List<Fault>> schedules = schedules(FaultModel.of(List.of(), null, healed), isGuided);
         List<Fault> all = schedules.stream().flatMap(List::stream).toList();
@@ -142,11 +149,14 @@ class ChosenFaultsTest {
         assertEquals(1, schedules.stream().filter(List::isEmpty).count());
         assertTrue(schedules.stream().anyMatch(faults -> faults.size() > 3));
         all.forEach(fault -> assertTrue(fault.healedAt() <= healed, fault::toString));
-        assertEquals(
-                isGuided,
-                all.stream()
-                        .anyMatch(fault -> fault instanceof ChosenFault chosen
-                                && !chosen.names().isEmpty()));
+        assertTrue(all.stream()
+                .anyMatch(fault ->
+                        fault instanceof ChosenFault chosen && !chosen.names().isEmpty()));
+        List<Fault> rates = all.stream()
+                .filter(fault ->
+                        fault instanceof ChosenFault chosen && !chosen.choice().isSingle())
+                .toList();
+        return rates.size() - rates.stream().distinct().count();
     }
 
     @Test
