@@ -206,6 +206,13 @@ public final class HuntCommand implements Callable<Integer> {
             progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because "
                     + withoutVerdict + " of " + FoundFile.runs(budget.runs()) + " had no verdict");
         }
+        if (result.failing() == null && result.unrepeated() > 0) {
+            isInconclusive = true;
+            progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because "
+                    + result.unrepeated() + " of " + FoundFile.runs(budget.runs())
+                    + " had a violation that the same faults did not cause again when they were written into the"
+                    + " scenario; raise --budget or --runs to look further");
+        }
         long nanos = ProcessorTime.nanos() - sinceNanos;
         if (result.failing() == null && !isInconclusive && !token.isCancelled()) {
             List<String> missed = warnings.missedAims(scenario);
@@ -226,12 +233,6 @@ public final class HuntCommand implements Callable<Integer> {
             notes.add("in " + result.endless() + " of " + FoundFile.runs(made)
                     + " a rule kept firing, and was stopped after " + Hunt.RULE_FIRINGS_MAX
                     + " faults; these runs were judged with those faults. --max-faults sets a lower limit");
-        }
-        if (result.unrepeated() > 0) {
-            notes.add(
-                    result.unrepeated() + " of " + FoundFile.runs(made)
-                            + " had a violation that the same faults did not cause again"
-                            + " when they were written into the scenario, so it is no finding; raise --budget or --runs to look further");
         }
         return notes;
     }

@@ -144,7 +144,9 @@ record Attempt(
         ScenarioDraft draft = setting.written(seed, faults);
         boolean hasViolation = !violations(trial, isWanted).isEmpty();
         if ((!isChecked || hasViolation || isExact) && draft.load() == null) {
-            return Optional.empty();
+            return hasViolation
+                    ? Optional.of(new Outcome(draft, null, List.of(), watch.steps, kinds, false, true))
+                    : Optional.empty();
         }
         // What was found is worth the time of its confirmation, even in a search that has been interrupted.
         BooleanSupplier isGivenUp = hasViolation ? () -> false : isOver;
