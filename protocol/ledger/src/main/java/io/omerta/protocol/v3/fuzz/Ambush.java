@@ -73,17 +73,18 @@ final class Ambush extends World {
         Claim.WAITS_END.require(member.firm().counts(payment.id()), "a payment with a quorum is not firm at " + member);
     }
 
+    /** The steward has not seen the quorum, so it seals nothing before it signs off. */
     private void aRelayWithholdsAPayment() {
-        open("new witnesses get a sign-off, but not the payment that it names", ann.id);
+        open("a new witness gets a sign-off, but not the payment that it names", ann.id, bob.id, cy.id, liar);
         show(payment, ann);
-        requireFirmAt(ann);
-        List<Member> next = List.of(bob, cy, dee);
-        ann.follow(bob.appoint(Club.ids(next), false));
-        attacker.relay(bob, ann, statement -> true);
-        next.forEach(member -> member.follow(ann.term().id()));
-        next.forEach(member -> attacker.relay(ann, member, statement -> !statement.equals(payment)));
-        show(rival, bob, cy, dee);
-        club.linkAll(next);
+        attacker.relay(ann, bob, statement -> true);
+        attacker.show(bob, attacker.backed(List.of(payment)));
+        requireFirmAt(bob);
+        Hash term = ann.propose(List.of(dee.id), false);
+        attacker.relay(ann, cy, statement -> !statement.equals(payment));
+        attacker.relay(cy, dee, statement -> true);
+        show(attacker.liars.getFirst().author.signOff(term, List.of(), true, Fact.Needs.NONE), dee);
+        show(rival, dee);
         club.run(Club.HOUR);
         judge(true);
     }
