@@ -52,7 +52,7 @@ class V3SuiteCommandsIT {
                 smallest.toString());
 
         assertEquals(1, status, transcript.err());
-        assertFalse(Files.readString(smallest).contains("type: seal"), "the testimony alone wins");
+        assertFalse(Files.readString(smallest).contains("type: testify"), "the seal alone wins");
         assertEquals(1, run("run", smallest.toString()), transcript.err());
         assertEquals(0, omerta("replay", folder.resolve("latest").toString()), transcript.out() + transcript.err());
     }
