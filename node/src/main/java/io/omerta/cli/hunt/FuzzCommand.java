@@ -1,6 +1,5 @@
 package io.omerta.cli.hunt;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.omerta.cli.options.ThreadCount;
 import io.omerta.cli.process.Interruption;
 import io.omerta.cli.terminal.CliExit;
@@ -9,6 +8,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Fuzzer;
 import io.omerta.sim.replication.CancellationToken;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -69,6 +69,12 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "Parallel histories (default: one per core). Results do not depend on it.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Folder for the minimised scenario, report and playback of each violation (default: out).")
+    private Path out = Path.of("out");
+
     @Option(names = "--json", description = "Print JSON for programs to read.")
     private boolean json;
 
@@ -77,15 +83,25 @@ public final class FuzzCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException, ExecutionException, JsonProcessingException {
+    public Integer call() throws Exception {
         FuzzReport report = new FuzzReport(seed, without);
         try (Interruption interruption = new Interruption(terminal)) {
             CancellationToken token = interruption.token();
             run(report, token);
-            if (json) {
-                terminal.out().println(report.json());
-            } else {
-                report.lines().forEach(terminal.out()::println);
+            try {
+                for (Fuzzer.Result failure : report.failures()) {
+                    report.add(failure, FuzzFinding.keep(failure, without, out, terminal, token));
+                    if (token.isCancelled()) {
+                        break;
+                    }
+                }
+            } finally {
+                // The seeds are told even if nothing can be written.
+                if (json) {
+                    terminal.out().println(report.json());
+                } else {
+                    report.lines().forEach(terminal.out()::println);
+                }
             }
             return (token.isCancelled() ? CliExit.INTERRUPTED : report.isViolated() ? CliExit.VIOLATED : CliExit.HELD)
                     .code();

@@ -1,5 +1,7 @@
 package io.omerta.cli.hunt;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,11 +11,13 @@ import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Count;
 import io.omerta.protocol.v3.fuzz.Fuzzer;
 import io.omerta.protocol.v3.fuzz.Violation;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Adds up the fuzzer's histories, and writes the result for people or for programs. */
@@ -21,13 +25,12 @@ final class FuzzReport {
     /** Of each claim, so many violations are listed. All are counted. */
     private static final int LISTED_MAX = 10;
 
-    private record Failure(long seed, Claim claim, String what) {}
-
     private final long firstSeed;
     private final List<Control> without;
     private final Map<Count, Long> counts = new EnumMap<>(Count.class);
     private final Map<Claim, Long> violations = new EnumMap<>(Claim.class);
-    private final List<Failure> failures = new ArrayList<>();
+    private final List<Fuzzer.Result> failures = new ArrayList<>();
+    private final Map<Long, FuzzFinding> findings = new TreeMap<>();
     private long histories;
 
     FuzzReport(long firstSeed, List<Control> without) {
@@ -44,8 +47,17 @@ final class FuzzReport {
         result.counts().forEach((what, number) -> counts.merge(what, number, Long::sum));
         Violation violation = result.violation();
         if (violation != null && violations.merge(violation.claim(), 1L, Long::sum) <= LISTED_MAX) {
-            failures.add(new Failure(result.seed(), violation.claim(), String.valueOf(violation.getMessage())));
+            failures.add(result);
         }
+    }
+
+    void add(Fuzzer.Result failure, FuzzFinding finding) {
+        findings.put(failure.seed(), finding);
+    }
+
+    /** Those that are listed. */
+    List<Fuzzer.Result> failures() {
+        return List.copyOf(failures);
     }
 
     long histories() {
@@ -66,9 +78,17 @@ final class FuzzReport {
                 }
             }
         }
-        for (Failure failure : failures) {
-            lines.add(id(failure.claim()) + " is violated: " + failure.what());
+        for (Fuzzer.Result failure : failures) {
+            Violation violation = requireNonNull(failure.violation());
+            lines.add(id(violation.claim()) + " is violated: " + violation.getMessage());
             lines.add("  to reproduce: " + command(failure));
+            FuzzFinding finding = findings.get(failure.seed());
+            if (finding != null) {
+                lines.add(
+                        "  minimal:      " + RunCommandLine.of("run", finding.scenario()) + "    # " + finding.size());
+                lines.add("  report:       " + finding.run().resolve("index.html"));
+                lines.add("  playback:     " + RunCommandLine.of("view", finding.run()));
+            }
         }
         long violated = violations.values().stream().mapToLong(Long::longValue).sum();
         lines.add(String.format(
@@ -96,15 +116,23 @@ final class FuzzReport {
             claims.put(id(claim), violations.getOrDefault(claim, 0L));
         }
         ArrayNode listed = root.putArray("failures");
-        failures.forEach(failure -> listed.addObject()
-                .put("seed", failure.seed())
-                .put("claim", id(failure.claim()))
-                .put("message", failure.what())
-                .put("command", command(failure)));
+        for (Fuzzer.Result failure : failures) {
+            Violation violation = requireNonNull(failure.violation());
+            ObjectNode entry = listed.addObject()
+                    .put("seed", failure.seed())
+                    .put("claim", id(violation.claim()))
+                    .put("message", violation.getMessage())
+                    .put("command", command(failure));
+            FuzzFinding finding = findings.get(failure.seed());
+            if (finding != null) {
+                entry.put("scenario", finding.scenario().toString())
+                        .put("run", finding.run().toString());
+            }
+        }
         return mapper.writerWithDefaultPrettyPrinter().writeValueAsString(root);
     }
 
-    private String command(Failure failure) {
+    private String command(Fuzzer.Result failure) {
         return "omerta fuzz --seed " + failure.seed() + " --histories 1 --events"
                 + without.stream().map(control -> " --without " + id(control)).collect(Collectors.joining());
     }

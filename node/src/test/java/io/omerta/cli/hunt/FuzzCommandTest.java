@@ -8,12 +8,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FuzzCommandTest {
-    private static Transcript run(int exit, String line) {
+    @TempDir
+    private Path out;
+
+    private Transcript run(int exit, String command) {
+        String line = command + " --out " + out;
         Transcript transcript = Transcript.ofFiles();
         assertEquals(exit, Omerta.run(transcript.terminal(), line.split(" ")), transcript.out() + transcript.err());
         return transcript;
@@ -43,6 +50,33 @@ class FuzzCommandTest {
                                 + failure.get("message").asText()),
                 again.out());
         assertTrue(again.err().contains(", day 0, 00:00  the members are [node_0, "), again.err());
+    }
+
+    @Test
+    void aViolationGetsAMinimalScenarioAReportAndAPlayback() throws IOException {
+        JsonNode failure = new ObjectMapper()
+                .readTree(run(1, "fuzz --without two-thirds --seed 5 --json").out())
+                .at("/failures/0");
+        Path scenario = Path.of(failure.get("scenario").asText());
+        Path folder = Path.of(failure.get("run").asText());
+
+        String text = Files.readString(scenario);
+        assertTrue(text.contains("moves: [\"day-3@360\", \"day-3/attack@533\"]"), text);
+        assertTrue(Files.readString(folder.resolve("index.html")).contains("firm-payments-stay"));
+        assertTrue(Files.isRegularFile(folder.resolve("view-0.html")));
+        assertTrue(
+                run(1, "run " + scenario).out().contains(failure.get("message").asText()));
+        run(0, "run " + scenario + " --set workload.without=[]");
+    }
+
+    @Test
+    void theSeedIsToldEvenIfNothingCanBeWritten() throws IOException {
+        out = Files.createFile(out.resolve("taken"));
+
+        Transcript refused = run(3, "fuzz --without forced-first --seed 79");
+
+        assertTrue(refused.out().contains("to reproduce: omerta fuzz --seed 79 "), refused.out());
+        assertTrue(refused.err().contains("cannot write " + out), refused.err());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.omerta.scenarios.builtin;
 
 import io.omerta.scenarios.workload.WorkloadAdapters;
 import io.omerta.sim.network.club.ClubSpec;
+import io.omerta.sim.network.fuzz.FuzzSpec;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.network.protocol.ProtocolSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -21,6 +22,8 @@ public final class BuiltInAdapters implements WorkloadAdapters {
             return Optional.of(new ClubAdapter(club));
         } else if (workload instanceof PlanSpec spec) {
             return Optional.of(new PlanAdapter(spec.plan()));
+        } else if (workload instanceof FuzzSpec history) {
+            return Optional.of(new FuzzAdapter(history));
         }
         return workload instanceof ProtocolSpec ? Optional.of(new ProtocolFileAdapter()) : Optional.empty();
     }

@@ -3,25 +3,28 @@ package io.omerta.scenarios.builtin;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.network.plan.Challenge;
-import io.omerta.sim.network.plan.run.WatchedPlan;
+import io.omerta.sim.network.plan.run.WatchedLedgers;
+import io.omerta.sim.network.session.WatchedSessions;
 import java.util.OptionalLong;
 
-/** Records a plan's moves and statements as one more session. */
-final class PlanPlayback implements WatchedPlan.Listener, Playable.Playback {
+/** Records the moves and statements of a plan or a fuzzed history as a session, beside any others. */
+final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     private static final String SESSION = "ledger";
 
-    private final WatchedPlan plan;
+    private final WatchedLedgers plan;
     private final StepLog log;
     private final Playable.Playback sessions;
 
-    private PlanPlayback(WatchedPlan plan, StepLog log) {
+    private PlanPlayback(WatchedLedgers plan, StepLog log) {
         this.plan = plan;
         this.log = log;
-        this.sessions = SessionPlayback.of(plan, log, new SessionNames()::of);
+        this.sessions = plan instanceof WatchedSessions rentals
+                ? SessionPlayback.of(rentals, log, new SessionNames()::of)
+                : PLAIN;
     }
 
     /** Listens to a model. */
-    static PlanPlayback of(WatchedPlan plan, StepLog log) {
+    static PlanPlayback of(WatchedLedgers plan, StepLog log) {
         PlanPlayback playback = new PlanPlayback(plan, log);
         plan.listen(playback);
         return playback;
@@ -34,7 +37,7 @@ final class PlanPlayback implements WatchedPlan.Listener, Playable.Playback {
     }
 
     @Override
-    public void took(WatchedPlan.Step step) {
+    public void took(WatchedLedgers.Step step) {
         log.add(new StepLog.Step(
                 step.nanos(),
                 step.node(),

@@ -52,7 +52,7 @@ public enum ScenarioGroup {
             return isOfPrototype(type(economy)) ? REFERENCE_STUDIES : isAttack ? ECONOMY_ATTACKS : ECONOMIES;
         }
         return switch (type(value(keys, "workload"))) {
-            case "sessions", "club", "plan" -> isAttack ? ATTACKS : OMERTA;
+            case "sessions", "club", "plan", "fuzz" -> isAttack ? ATTACKS : OMERTA;
             case "protocol" -> PROTOCOL_FILES;
             default -> MODELS;
         };

@@ -14,6 +14,8 @@ import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +62,43 @@ class PlanPlaybackTest {
                         VirtualTime.MINUTE,
                         61 * VirtualTime.MINUTE),
                 seen.recording().marks().getFirst());
+    }
+
+    @Test
+    void aFuzzedHistoryIsShownWithTheSameWordsAndWatchingChangesNothing() throws Exception {
+        Scenario scenario = fuzzed("without: [two-thirds], moves: [day-3@360, day-3/attack@533]");
+        ScenarioModel unwatched =
+                new ScenarioModel(scenario, 5, new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario));
+        unwatched.run();
+
+        ReplicationView.Seen seen = ReplicationView.record(scenario, 5, "", events -> {});
+
+        assertEquals(unwatched.kernel().trace().sha256(), seen.trace());
+        assertEquals(9, seen.causeNanos().orElseThrow() / VirtualTime.DAY, "the hidden rival appears then");
+        String all = exported(seen);
+        for (String step : List.of(
+                "shows [LOCK, CLOSING, PAYMENT] to ",
+                "payment #1 is firm",
+                "'s testimony for closing #2",
+                "closing #1 is beaten by a rival",
+                "lost: payment #1, which was firm")) {
+            assertTrue(all.contains(step), step + " in " + all);
+        }
+    }
+
+    @Test
+    void aFuzzedMoveThatTheHistoryLacksMakesTheRunInconclusive() {
+        RunResult result = Runs.run(fuzzed("moves: [split-1@40]")).result();
+
+        assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+        assertTrue(result.verdicts().toString().contains("has no move split-1"), result.verdicts()::toString);
+    }
+
+    private static Scenario fuzzed(String keys) {
+        String text =
+                "{schema_version: 3, name: fuzzed, seed: 5, replications: 1, network: {preset: omerta, nodes: 9}, workload: {type: fuzz, "
+                        + keys + "}}";
+        return ScenarioLoader.loadText("fuzzed.yaml", text, Path.of(""), List.of());
     }
 
     private static String exported(ReplicationView.Seen seen) throws Exception {

@@ -42,6 +42,11 @@ final class Ambush extends World {
     }
 
     @Override
+    List<Claim> ownClaims() {
+        return List.of(Claim.ORDERS_HOLD);
+    }
+
+    @Override
     void run() {
         List<Runnable> ambushes = List.of(
                 this::aRelayWithholdsAPayment,

@@ -50,6 +50,11 @@ final class CheatingWorld extends World {
     }
 
     @Override
+    List<Claim> ownClaims() {
+        return List.of(Claim.TIMELY_CLOSINGS_PAY, Claim.SEALED_PAYMENTS_STAY);
+    }
+
+    @Override
     void run() {
         month(this::mishap);
         club.run(Club.GRACE + Club.DAY);
@@ -66,6 +71,26 @@ final class CheatingWorld extends World {
     }
 
     private void mishap(int day) {
+        script.move("attack", this::attack);
+        script.move("new-links", this::relink);
+        club.run(Club.HOUR);
+        noteTimelyClosings();
+        script.move("restore", () -> {
+            if (!forgetful.isEmpty() && draws.oneIn(20)) {
+                Member member = draws.any(List.copyOf(forgetful.keySet()));
+                restoreForgetful(member);
+            }
+        });
+        script.move("departure", () -> {
+            if (present.size() > 2 && day > DAYS / 2 && draws.oneIn(10)) {
+                Member leaving = present.remove(present.size() - 1);
+                log.note(leaving + " leaves for good");
+                club.isolate(leaving);
+            }
+        });
+    }
+
+    private void attack() {
         int move = draws.below(20);
         if (move < 7) {
             doubleSpend();
@@ -74,18 +99,6 @@ final class CheatingWorld extends World {
             attacker.scribble(present);
         } else if (move < 14) {
             cheatProvider();
-        }
-        relink();
-        club.run(Club.HOUR);
-        noteTimelyClosings();
-        if (!forgetful.isEmpty() && draws.oneIn(20)) {
-            Member member = draws.any(List.copyOf(forgetful.keySet()));
-            restoreForgetful(member);
-        }
-        if (present.size() > 2 && day > DAYS / 2 && draws.oneIn(10)) {
-            Member leaving = present.remove(present.size() - 1);
-            log.note(leaving + " leaves for good");
-            club.isolate(leaving);
         }
     }
 

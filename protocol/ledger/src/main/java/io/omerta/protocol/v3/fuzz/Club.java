@@ -28,6 +28,7 @@ public final class Club {
     public static final long MINUTE = 60 * SECOND;
     public static final long HOUR = 60 * MINUTE;
     static final long DAY = 24 * HOUR;
+    private static final long START_MILLIS = 1_000 * DAY;
     public static final long GRANT = 1_000_000_000;
     public static final long FEE = LedgerTerms.STANDARD.feeMicros();
     public static final long GRACE = 7 * DAY;
@@ -45,7 +46,9 @@ public final class Club {
     public final List<Member> members = new ArrayList<>();
     final Map<PeerId, Member> byId = new LinkedHashMap<>();
 
-    private long now = 1_000 * DAY;
+    Spectator spectator = Spectator.NONE;
+
+    private long now = START_MILLIS;
     private long messages;
     private double lossRate;
     private boolean encodes;
@@ -88,6 +91,10 @@ public final class Club {
         return now;
     }
 
+    public long elapsedMillis() {
+        return now - START_MILLIS;
+    }
+
     public long messages() {
         return messages;
     }
@@ -124,14 +131,16 @@ public final class Club {
     }
 
     void took(Member member, Statement statement) {
+        spectator.took(member, statement);
         afterStatement.accept(member, statement);
     }
 
     void tookInput(Member member) {
+        spectator.tookInput(member);
         afterInput.accept(member);
     }
 
-    String name(PeerId id) {
+    public String name(PeerId id) {
         Member member = byId.get(id);
         return member == null ? "attacker " + id.toHex().substring(0, 4) : member.toString();
     }

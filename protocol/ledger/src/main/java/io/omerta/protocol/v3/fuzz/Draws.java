@@ -14,7 +14,9 @@ public final class Draws {
 
     private final Hasher hasher;
     private final Value seed;
-    private long drawn;
+
+    /** The number of the next draw. */
+    long drawn;
 
     Draws(Hasher hasher, long seed) {
         this.hasher = hasher;

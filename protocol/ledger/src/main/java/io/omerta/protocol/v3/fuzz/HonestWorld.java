@@ -28,6 +28,11 @@ final class HonestWorld extends World {
     }
 
     @Override
+    List<Claim> ownClaims() {
+        return List.of(Claim.PLAIN_SUMS);
+    }
+
+    @Override
     void run() {
         month(day -> mishap());
         // First without what restores have lost for good.
@@ -41,16 +46,22 @@ final class HonestWorld extends World {
         Member member = draws.any(present);
         List<Member.Backup> own = requireNonNull(backups.get(member));
         own.add(member.backup());
-        if (draws.oneIn(5)) {
-            restore(member, draws.any(own));
-            Member payee = draws.any(
-                    present.stream().filter(other -> !other.equals(member)).toList());
-            // Meeting first only makes forks rare; no claim depends on it.
-            if (draws.oneIn(2)) {
-                club.meet(member, payee);
+        script.move("restore", () -> {
+            if (draws.oneIn(5)) {
+                restore(member, draws.any(own));
+                Member payee = draws.any(
+                        present.stream().filter(other -> !other.equals(member)).toList());
+                // Meeting first only makes forks rare; no claim depends on it.
+                if (draws.oneIn(2)) {
+                    club.meet(member, payee);
+                }
+                trade.draw(member, payee);
             }
-            trade.draw(member, payee);
-        }
+        });
+        script.move("command", () -> command(member));
+    }
+
+    private void command(Member member) {
         List<Member> group =
                 Stream.concat(Stream.of(member), member.neighbours().stream()).toList();
         if (draws.oneIn(8)) {

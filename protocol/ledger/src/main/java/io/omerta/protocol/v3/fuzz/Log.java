@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What has happened in one history, in numbers and in words. */
+/** What has happened in one history, in moves, numbers and words. */
 final class Log {
+    final Script script;
+
     private final Club club;
-    private final long startMillis;
     private final Map<Count, Long> counts = new EnumMap<>(Count.class);
     private final List<String> events = new ArrayList<>();
 
-    Log(Club club) {
+    Log(Club club, Script script) {
+        this.script = script;
         this.club = club;
-        this.startMillis = club.now();
     }
 
     void count(Count what, long number) {
@@ -25,7 +26,8 @@ final class Log {
     }
 
     void note(String event) {
-        long minutes = (club.now() - startMillis) / Club.MINUTE;
+        club.spectator.noted(event);
+        long minutes = club.elapsedMillis() / Club.MINUTE;
         events.add(String.format(
                 Locale.ROOT, "day %d, %02d:%02d  %s", minutes / 1440, minutes / 60 % 24, minutes % 60, event));
     }

@@ -293,6 +293,7 @@ public final class Member implements Transport {
         node = open();
         if (isRestored) {
             node.restored();
+            club.spectator.restored(this);
         }
         run(own -> own.wake(now()));
     }

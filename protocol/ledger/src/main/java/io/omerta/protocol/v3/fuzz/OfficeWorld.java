@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class OfficeWorld extends World {
         TRADE
     }
 
-    private record Turn(Event event, List<Member> side) {}
+    private record Turn(Event event, int side) {}
 
     private final boolean isWithinAssumptions;
     private final Attacker attacker;
@@ -75,36 +76,46 @@ final class OfficeWorld extends World {
     @Override
     void run() {
         for (int split = 0; split < SPLITS; split++) {
-            List<Member> members = draws.shuffled(present);
-            int cut = draws.oneIn(2) ? members.size() / 2 : 1 + draws.below(members.size() - 1);
-            List<List<Member>> sides = List.of(members.subList(0, cut), members.subList(cut, members.size()));
-            log.note("the sides of the network are " + sides);
-            Hash head = draws.any(members).ledger().head(attacker.cheat.id);
-            List<Turn> turns = Stream.of(Event.values())
-                    .flatMap(event -> sides.stream().map(side -> new Turn(event, side)))
-                    .toList();
-            for (Turn turn : draws.shuffled(turns).subList(0, 10)) {
-                take(turn.event(), turn.side(), head);
+            script.move("split-" + split, this::split);
+        }
+        judge(isWithinAssumptions);
+        endWaits();
+    }
+
+    private void split() {
+        List<Member> members = draws.shuffled(present);
+        int cut = draws.oneIn(2) ? members.size() / 2 : 1 + draws.below(members.size() - 1);
+        List<List<Member>> sides = List.of(members.subList(0, cut), members.subList(cut, members.size()));
+        log.note("the sides of the network are " + sides);
+        Hash head = draws.any(members).ledger().head(attacker.cheat.id);
+        List<Turn> turns = Stream.of(Event.values())
+                .flatMap(event -> Stream.of(0, 1).map(side -> new Turn(event, side)))
+                .toList();
+        for (Turn turn : draws.shuffled(turns).subList(0, 10)) {
+            script.move(turn.event().name().toLowerCase(Locale.ROOT) + "-" + turn.side(), () -> {
+                take(turn.event(), sides.get(turn.side()), head);
                 if (draws.oneIn(2)) {
                     club.run(WITNESS_PAUSE_MILLIS);
                 }
-            }
+            });
+        }
+        script.move("meetings", () -> {
             for (int meetings = draws.below(3); meetings > 0; meetings--) {
                 take(
                         draws.any(List.of(Event.MEET, Event.RELAY)),
                         draws.shuffled(members).subList(0, 2 + draws.below(members.size() - 1)),
                         head);
             }
+        });
+        script.move("rebellion", () -> {
             if (draws.oneIn(4)) {
                 rebel(members.getFirst());
             }
-            trade.closeSome(present);
-            present.forEach(Member::dropOutsiders);
-            // A steward seals once a day.
-            club.run(draws.oneIn(3) ? Club.DAY : Club.HOUR);
-        }
-        judge(isWithinAssumptions);
-        endWaits();
+        });
+        script.move("closings", () -> trade.closeSome(present));
+        present.forEach(Member::dropOutsiders);
+        // A steward seals once a day.
+        club.run(draws.oneIn(3) ? Club.DAY : Club.HOUR);
     }
 
     private void take(Event event, List<Member> side, @Nullable Hash head) {

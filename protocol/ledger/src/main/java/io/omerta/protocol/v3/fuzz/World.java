@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +27,22 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
     static final int DAYS = 30;
     static final long WITNESS_PAUSE_MILLIS = 10 * Club.MINUTE;
 
+    /** What every world checks. */
+    static final List<Claim> CLAIMS = List.of(
+            Claim.MONEY_CONSERVED,
+            Claim.EQUAL_LEDGERS,
+            Claim.FIRM_PAYMENTS_STAY,
+            Claim.WAITS_END,
+            Claim.BOUNDED_LOSSES,
+            Claim.NO_CRASH);
+
     /** Of the owners' commands that bring a club together again. */
     private static final int ROUNDS_MAX = 8;
 
     final Club club;
     final Draws draws;
     final Log log;
+    final Script script;
     final Conservation conservation;
     final Owners owners;
     final PlainSums sums;
@@ -44,11 +55,13 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
     private final Verdict verdict;
     private @Nullable Transcript transcript;
     private final Map<Member, Integer> sides = new LinkedHashMap<>();
+    private double lossRate;
 
     World(Club club, Log log) {
         this.club = club;
         this.draws = club.draws;
         this.log = log;
+        this.script = log.script;
         this.conservation = new Conservation(log);
         this.owners = new Owners(club, log, conservation);
         this.verdict = new Verdict(log);
@@ -60,6 +73,11 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
 
     /** @throws Violation if a claim is broken */
     abstract void run();
+
+    /** What it checks beside {@link #CLAIMS}. */
+    List<Claim> ownClaims() {
+        return List.of();
+    }
 
     /** Call it once the members have joined. */
     final Transcript begin() {
@@ -91,20 +109,31 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
 
     /** Thirty days with splits, absences, restarts, lost messages and wrong clocks. */
     final void month(IntConsumer mishap) {
-        double lossRate = draws.any(List.of(0.0, 0.0, 0.05));
-        log.note(lossRate > 0 ? "links lose one message in twenty" : "links lose nothing");
-        present.forEach(member -> member.setClockError(draws.oneIn(3) ? draws.below(600_000) - 300_000 : 0));
+        script.move("loss", () -> {
+            lossRate = draws.any(List.of(0.0, 0.0, 0.05));
+            log.note(lossRate > 0 ? "links lose one message in twenty" : "links lose nothing");
+        });
+        script.move(
+                "clocks",
+                () -> present.forEach(
+                        member -> member.setClockError(draws.oneIn(3) ? draws.below(600_000) - 300_000 : 0)));
+        IntStream.range(0, DAYS).forEach(day -> script.move("day-" + day, () -> day(() -> mishap.accept(day))));
+        club.setLossRate(0);
+    }
 
-        for (int day = 0; day < DAYS; day++) {
-            long end = club.now() + Club.DAY;
-            club.setLossRate(lossRate);
+    private void day(Runnable mishap) {
+        long end = club.now() + Club.DAY;
+        club.setLossRate(lossRate);
+        script.move("sides", () -> {
             // Splits and absences often outlast the grace period.
             if (draws.oneIn(7)) {
                 int count = draws.any(List.of(1, 1, 2, 3));
                 present.forEach(member -> sides.put(member, draws.below(count)));
                 log.note("the sides of the network are " + sides);
             }
-            relink();
+        });
+        script.move("links", this::relink);
+        script.move("trades", () -> {
             for (int trades = draws.below(3); trades > 0; trades--) {
                 club.run(draws.below(2 * Club.HOUR));
                 Member payer = draws.any(present);
@@ -112,16 +141,17 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
                     trade.draw(payer, draws.any(payer.neighbours()));
                 }
             }
-            trade.closeSome(present);
+        });
+        script.move("closings", () -> trade.closeSome(present));
+        script.move("restart", () -> {
             if (draws.oneIn(10)) {
                 Member member = draws.any(present);
                 log.note(member + " restarts");
                 member.restart();
             }
-            mishap.accept(day);
-            club.run(end - club.now());
-        }
-        club.setLossRate(0);
+        });
+        mishap.run();
+        club.run(end - club.now());
     }
 
     final void restore(Member member, Member.Backup backup) {

@@ -3,8 +3,8 @@
  * io.omerta.protocol.v3.fuzz.Fuzzer}.
  *
  * <p>A {@code Club} of {@code Member}s is the smallest host of nodes, and the tests of this module use it too. A {@code World} draws what
- * happens to it. Each {@code Claim} has one check, which also decides whether the claim's conditions hold. Imports all other packages,
- * and none imports it.
+ * happens to it, in the moves of a {@code Script}. Each {@code Claim} has one check, which also decides whether the claim's conditions hold. Imports all other packages,
+ * and none of them imports it.
  */
 @NullMarked
 package io.omerta.protocol.v3.fuzz;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,31 @@ class FuzzTest {
     @Test
     void aSeedAlwaysDrawsTheSameHistory() {
         assertEquals(Fuzzer.run(2, List.of()), Fuzzer.run(2, List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3, 15})
+    void allItsMovesGiveTheSameHistory(long seed) {
+        Fuzzer.Result whole = Fuzzer.run(seed, List.of());
+
+        assertEquals(whole, Fuzzer.run(seed, List.of(), whole.moves(), Spectator.NONE));
+    }
+
+    /** Otherwise the minimiser could turn a true violation into a false one. */
+    @Test
+    void everyClaimHoldsWhenMovesAreLeftOut() {
+        for (long seed = 0; seed < Long.getLong("omerta.fuzz.reduced", 8); seed++) {
+            Draws draws = new Club(~seed, LedgerTerms.STANDARD).draws;
+            int oneIn = 2 + draws.below(4);
+            List<Script.Move> all = Fuzzer.run(seed, List.of()).moves();
+            List<Script.Move> some =
+                    all.stream().filter(move -> !draws.oneIn(oneIn)).toList();
+
+            Fuzzer.Result reduced = Fuzzer.run(seed, List.of(), some, Spectator.NONE);
+
+            assertNull(reduced.violation(), "seed " + seed + " with the moves " + some);
+            assertTrue(some.containsAll(reduced.moves()), "seed " + seed);
+        }
     }
 
     /** Each search begins at a seed that has failed before, which only saves time. */

@@ -17,12 +17,16 @@ import java.util.stream.Collectors;
 
 /** Names statements for people, as the plan does or else by kind and number, and says what they contain. */
 final class StatementWords {
-    private final Members members;
+    private final Function<PeerId, String> members;
     private final Function<Hash, Optional<String>> given;
     private final Map<Hash, String> names = new LinkedHashMap<>();
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
     StatementWords(Members members, Function<Hash, Optional<String>> given) {
+        this(members::name, given);
+    }
+
+    StatementWords(Function<PeerId, String> members, Function<Hash, Optional<String>> given) {
         this.members = members;
         this.given = given;
     }
@@ -43,7 +47,7 @@ final class StatementWords {
 
     /** Short enough for a diagram, in the column of a node. */
     String title(Fact fact, PeerId signer, PeerId node) {
-        String whose = signer.equals(node) ? "" : members.name(signer) + "'s ";
+        String whose = signer.equals(node) ? "" : members.apply(signer) + "'s ";
         return switch (fact) {
             case Fact.Testimony testimony -> whose + "testimony for " + few(testimony.ids());
             case Fact.SignOff off -> whose + "sign-off for " + name(off.successor());
@@ -53,13 +57,13 @@ final class StatementWords {
     }
 
     String content(Fact fact, PeerId signer) {
-        return members.name(signer) + " "
+        return members.apply(signer) + " "
                 + switch (fact) {
                     case Fact.Payment payment ->
-                        "pays " + members.name(payment.payee()) + " " + credits(payment.amountMicros())
+                        "pays " + members.apply(payment.payee()) + " " + credits(payment.amountMicros())
                                 + place(payment);
                     case Fact.Lock lock ->
-                        "locks " + credits(lock.amountMicros()) + " for " + members.name(lock.payee()) + place(lock);
+                        "locks " + credits(lock.amountMicros()) + " for " + members.apply(lock.payee()) + place(lock);
                     case Fact.Repeat repeat -> "repeats " + name(repeat.origin().id()) + place(repeat);
                     case Fact.TopUp up -> "raises " + name(up.lock()) + " to " + credits(up.totalMicros()) + place(up);
                     case Fact.Outcome end -> "ends " + name(end.lock().id()) + " with " + credits(end.totalMicros());
@@ -68,10 +72,10 @@ final class StatementWords {
                                 + " for " + all(testimony.ids());
                     case Fact.Seal seal -> "seals " + all(seal.ids());
                     case Fact.Admission admission ->
-                        "admits " + members.name(admission.member()) + " with " + credits(admission.grantMicros());
+                        "admits " + members.apply(admission.member()) + " with " + credits(admission.grantMicros());
                     case Fact.Addition sum ->
-                        "adds " + credits(sum.totalMicros()) + " for " + members.name(sum.member());
-                    case Fact.Removal removal -> "removes " + members.name(removal.member());
+                        "adds " + credits(sum.totalMicros()) + " for " + members.apply(sum.member());
+                    case Fact.Removal removal -> "removes " + members.apply(removal.member());
                     case Fact.KeyChange _ -> "changes the network key";
                     case Fact.Roster list -> "lists " + peers(list.listed());
                     case Fact.Term term ->
@@ -98,6 +102,6 @@ final class StatementWords {
     }
 
     private String peers(List<PeerId> peers) {
-        return peers.stream().map(members::name).collect(Collectors.joining(", "));
+        return peers.stream().map(members).collect(Collectors.joining(", "));
     }
 }

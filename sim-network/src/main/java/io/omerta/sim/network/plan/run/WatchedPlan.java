@@ -1,33 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.sim.network.session.WatchedSessions;
-import java.util.OptionalLong;
 
 /** A plan whose moves and ledgers can be watched step by step, beside its sessions. */
-public interface WatchedPlan extends WatchedSessions {
-    /** Is told in the order of time. */
-    interface Listener {
-        /** @param untilNanos as {@code nanos} unless the move lasts */
-        void moved(long nanos, long untilNanos, String title, String move);
-
-        void took(Step step);
-    }
-
-    /**
-     * An honest node has signed a statement, is the first to take one of the attacker's, or has taken some that change its ledger.
-     *
-     * @param content a line for each statement
-     * @param state what has last changed in the node's ledger
-     * @param changes a line for each
-     */
-    record Step(long nanos, int node, String title, String content, String state, String changes) {}
-
-    /** The honest nodes. The next one is the attacker's. */
-    int nodes();
-
-    /** Before the run begins. */
-    void listen(Listener listener);
-
-    /** When a node first lost a firm payment for good. */
-    OptionalLong lossNanos();
-}
+public interface WatchedPlan extends WatchedSessions, WatchedLedgers {}
