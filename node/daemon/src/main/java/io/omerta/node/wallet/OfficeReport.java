@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * @param signOffs what the next term waits for
  * @param splits the statements that only a forced term can decide
  * @param tieBreakers the witnesses that are no neighbours, and alone can still decide between rivals
+ * @param stranded the witnesses whose sign-offs name something that no neighbour has sent, while anything waits
  * @param unlisted the witnesses of the present and the next term that are no members any more
  * @param cancelled former stewards' admissions and removals that would change something if they counted
  * @param waitingEntries of each member with such an admission
@@ -65,7 +66,8 @@ public record OfficeReport(
         List<PeerId> unheard,
         Optional<String> termRefusal,
         int unsealed,
-        List<PeerId> tieBreakers) {
+        List<PeerId> tieBreakers,
+        List<PeerId> stranded) {
 
     /**
      * Call it between two inputs.
@@ -139,7 +141,8 @@ public record OfficeReport(
                 obstacles.entrySet().stream()
                         .flatMap(wait -> tieBreakers(history, wait.getKey(), wait.getValue(), peers::contains).stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                obstacles.isEmpty() || ledger.node().links().isReconciling() ? List.of() : history.strandedWitnesses());
     }
 
     /** Whether the steward or the witnesses of a term on the path have begun a branch. Its members may be unlisted on this one. */

@@ -27,7 +27,7 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
         return Stream.concat(
                         Stream.of(
                                         restore(),
-                                        lag(),
+                                        lag().or(this::stranded),
                                         term(),
                                         signedOff(),
                                         split(),
@@ -67,6 +67,16 @@ public record OfficeText(OfficeReport report, PeerId self, Function<PeerId, Stri
                         "a newer term names payments or seals that no neighbour has sent, so this ledger can differ from others;"
                                 + " connect to a member that has them. If none has, " + APPOINT.formatted(" --force"))
                 : Optional.empty();
+    }
+
+    private Optional<String> stranded() {
+        return report.stranded().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "these witnesses testify no more, and their sign-offs name payments or seals that no neighbour has sent: "
+                                + named(report.stranded())
+                                + ". Connect to a member that has those. If none has, and too few other witnesses are online: "
+                                + stewardRuns("omerta node witnesses --force"));
     }
 
     /** What the next term waits for, if one does. */

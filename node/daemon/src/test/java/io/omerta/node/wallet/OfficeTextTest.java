@@ -44,6 +44,16 @@ class OfficeTextTest {
     /** At the steward, whose next term no witness has signed off for. */
     private static List<String> lines(
             List<PeerId> present, List<PeerId> next, List<PeerId> unlisted, List<PeerId> unheard, boolean lags) {
+        return lines(present, next, unlisted, unheard, lags, List.of());
+    }
+
+    private static List<String> lines(
+            List<PeerId> present,
+            List<PeerId> next,
+            List<PeerId> unlisted,
+            List<PeerId> unheard,
+            boolean lags,
+            List<PeerId> stranded) {
         OfficeReport report = new OfficeReport(
                 term(present),
                 true,
@@ -60,7 +70,8 @@ class OfficeTextTest {
                 unheard,
                 Optional.empty(),
                 0,
-                List.of());
+                List.of(),
+                stranded);
         return new OfficeText(report, STEWARD, peer -> "member " + ALL.indexOf(peer))
                 .lines().stream().map(StatusLine::text).toList();
     }
@@ -68,6 +79,14 @@ class OfficeTextTest {
     private static void assertOnly(String part, List<String> lines) {
         assertEquals(1, lines.size(), lines.toString());
         assertTrue(lines.getFirst().contains(part), lines.getFirst());
+    }
+
+    @Test
+    void aSignOffWhoseMoneyIsLostLeadsToAForcedTerm() {
+        List<String> lines = lines(ALL.subList(0, 4), List.of(), List.of(), List.of(), false, List.of(STEWARD));
+
+        assertOnly("no neighbour has sent: this node.", lines);
+        assertOnly("Run \"omerta node witnesses --force\"", lines);
     }
 
     @Test

@@ -276,12 +276,9 @@ final class MemberCommands {
     /** Those from which a testimony or a sign-off can be expected now. An appointment is for a steward that is gone. */
     private List<PeerId> ableWitnesses() {
         Terms terms = node.history().offices();
-        List<PeerId> signedOff = terms.signOffsIn(terms.present()).stream()
-                .map(Terms.Signed::witness)
-                .toList();
         return witnesses().stream()
                 .filter(witness -> witness.equals(self) || sightings.isNeighbour(witness))
-                .filter(witness -> !signedOff.contains(witness))
+                .filter(witness -> !node.history().hasSignedOff(witness))
                 .filter(witness ->
                         office.isSteward() || !witness.equals(terms.present().steward()))
                 .toList();

@@ -308,6 +308,28 @@ class TermsOnV3Test {
     }
 
     @Test
+    void forceEndsTheWaitForAWitnessThatIsBoundByASignOffWhoseMoneyIsLost() {
+        Town town = club(5, 5);
+        Resident steward = town.get(0);
+        List<Hash> lost = List.of(Hash.ofWords(9, 9, 9, 9));
+        Hash present = steward.node().history().offices().present().id();
+        Fact.Needs needs = new Fact.Needs(List.of(), lost);
+        Statement term = steward.author().term(present, town.ids(0, 1), false, null, List.of(), needs);
+        steward.order(LedgerCommand.Publish.of(term));
+        steward.order(LedgerCommand.Publish.of(steward.author().signOff(term.id(), List.of(), true, needs)));
+        town.split(town.get(3));
+        Hash payment = paid(town, town.get(1), town.get(2), 1);
+
+        assertEquals(List.of(new Obstacle(Obstacle.Kind.TESTIMONY, town.ids(3, 4))), obstacles(steward));
+        assertEquals(List.of(steward.id), steward.node().history().strandedWitnesses());
+        assertTrue(steward.ledger().needsForce());
+
+        steward.order(new MemberCommand.SetWitnesses(town.ids(0, 4), List.of(), true));
+        town.run(HOUR);
+        assertEquals(CREDIT, town.get(2).firmMicros(payment));
+    }
+
+    @Test
     void aRestoredSoleWitnessPaysAdmitsAndRemovesButDecidesNothingUntilAllHaveAnsweredOrItForces() {
         Town town = Town.admitted(4, 3);
         Resident steward = town.get(0);

@@ -138,6 +138,24 @@ public final class History {
         return offices;
     }
 
+    /** Whether a witness has left the present term. A sign-off binds it also while something that it names is missing here. */
+    public boolean hasSignedOff(PeerId witness) {
+        for (Terms.Signed signed : roll.terms().signOffsIn(offices.present())) {
+            if (signed.witness().equals(witness)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The witnesses whose sign-offs name something that is missing here. They testify no more, and begin no term. */
+    public List<PeerId> strandedWitnesses() {
+        return roll.terms().signOffsIn(offices.present()).stream()
+                .filter(signed -> !offices.signOffsIn(offices.present()).contains(signed))
+                .map(Terms.Signed::witness)
+                .toList();
+    }
+
     public Roll roll() {
         return roll;
     }

@@ -331,9 +331,7 @@ public final class Judge {
         Terms terms = history.offices();
         // A witness signs off once. If that names a statement whose last copy is lost, not everything can spread.
         List<PeerId> honest = new ArrayList<>(present);
-        history.roll().terms().signOffsIn(terms.present()).stream()
-                .filter(signed -> !terms.signOffsIn(terms.present()).contains(signed))
-                .forEach(signed -> honest.remove(signed.witness()));
+        honest.removeAll(history.strandedWitnesses());
         boolean isOpened = history.members().steward().equals(terms.present().steward());
         for (Map.Entry<Fact, Obstacle> waiting : Obstacle.all(history).entrySet()) {
             Obstacle obstacle = waiting.getValue();

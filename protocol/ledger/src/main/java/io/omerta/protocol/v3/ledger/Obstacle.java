@@ -46,7 +46,9 @@ public record Obstacle(Kind kind, List<PeerId> missing) {
     public static Obstacle of(History history, Fact waiting) {
         Slots slots = history.slots();
         Term term = history.offices().present();
-        List<PeerId> staying = staying(history.offices());
+        List<PeerId> staying = term.witnesses().stream()
+                .filter(witness -> !history.hasSignedOff(witness))
+                .toList();
         List<PeerId> given = term.witnesses().stream()
                 .filter(witness -> slots.hasTestified(witness, waiting))
                 .toList();

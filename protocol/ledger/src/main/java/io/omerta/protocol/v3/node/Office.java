@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What an owner orders of a node about members and offices, and what holds it up. Commands are inputs of the {@link LedgerNode}. */
 public final class Office {
+    /** So many fit into an admission. */
+    private static final int REMOVALS_MAX = 1_000;
+
     private final Author author;
     private final Hasher hasher;
     private final History history;
@@ -124,6 +127,13 @@ public final class Office {
      */
     public void admit(List<PeerId> members, @Nullable Long grantMicros, long nowMillis) {
         require(actRefusal());
+        for (PeerId member : members) {
+            if (history.roll().removals(member).size() > REMOVALS_MAX) {
+                throw new IllegalStateException(
+                        member + " was removed over " + REMOVALS_MAX
+                                + " times, and an admission must name each; its owner can join with a new identity, and pay that its money");
+            }
+        }
         for (PeerId member : members) {
             restore.keep(member);
             List<Hash> named = Stream.concat(

@@ -78,7 +78,7 @@ final class Witness implements Duty {
 
     @Override
     public long act(Consumer<Statement> publish, long nowMillis) {
-        if (!isInOffice() || hasSignedOff()) {
+        if (!isInOffice() || history.hasSignedOff(author.id())) {
             // A term that names this node changes every unsealed slot.
             changed.clear();
             clearOwed();
@@ -163,17 +163,6 @@ final class Witness implements Duty {
             publish.accept(batch);
             before = List.of(batch.id());
         }
-    }
-
-    /** By the roll, since after a restore its own sign-off may come back before what that names. */
-    private boolean hasSignedOff() {
-        for (Terms.Signed signed :
-                history.roll().terms().signOffsIn(history.offices().present())) {
-            if (signed.witness().equals(author.id())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean hasTestified(Fact statement) {

@@ -443,6 +443,19 @@ class TermsTest {
     }
 
     @Test
+    void theAdmissionOfAMemberWithTooManyRemovalsIsRefusedWithItsWayOut() {
+        gather();
+        for (int i = 0; i <= 1_000; i++) {
+            steward.submit(steward.identity.author.removal(null, payee.id, false, i, List.of()));
+        }
+
+        String refusal = assertThrows(IllegalStateException.class, () -> steward.admit(payee.id))
+                .getMessage();
+
+        assertTrue(refusal.contains("was removed over 1000 times") && refusal.contains("new identity"), refusal);
+    }
+
+    @Test
     void aStewardThatHandsOverWhileItWaitsAfterARestoreSealsBeforeItSignsOff() {
         steward.propose(ids(0), false);
         club.run(2 * Millis.DAY);
