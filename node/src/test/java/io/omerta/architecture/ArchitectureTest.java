@@ -57,6 +57,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void onePackageStartsSimulatedFullNodes() {
+        OneHost.rule().check(OURS);
+    }
+
+    @Test
     void onlyTheHttpModuleUsesTheJdksClients() {
         OneHttpClient.rule().check(OURS);
     }

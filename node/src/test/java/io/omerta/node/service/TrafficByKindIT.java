@@ -19,7 +19,7 @@ import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
-import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
@@ -91,7 +91,7 @@ class TrafficByKindIT {
 
         @Override
         public long wallNanos() {
-            return TimeUnit.MILLISECONDS.toNanos(SessionWorkload.clockMillis(elapsed.get()));
+            return TimeUnit.MILLISECONDS.toNanos(World.clockMillis(elapsed.get()));
         }
 
         @Override
@@ -115,7 +115,7 @@ class TrafficByKindIT {
     private void found() throws IOException {
         MemberFolders members = new MemberFolders();
         for (int i = 0; i < NODES; i++) {
-            start(members.make(root.resolve("node" + i), SessionWorkload.clockMillis(0)));
+            start(members.make(root.resolve("node" + i), World.clockMillis(0)));
         }
         MemberFolders.admit(nodes.get(0), nodes.subList(1, NODES));
     }

@@ -3,20 +3,29 @@ package io.omerta.scenarios.builtin;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
+import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.Reportable;
+import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.network.club.ClubSpec;
+import io.omerta.sim.network.world.WatchedLedgers;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
 /** The workload {@code club}. */
-record ClubAdapter(ClubSpec spec) implements Attackable, Reportable {
+record ClubAdapter(ClubSpec spec) implements Attackable, Playable, Reportable {
     @Override
     public Attacker attacker(Scenario scenario) {
-        return RuleKeys.FAULTS_AND_RULES;
+        return new ClubAttacker();
+    }
+
+    @Override
+    public Playback playback(ReplicationModel model, StepLog log) {
+        return PlanPlayback.of((WatchedLedgers) model, log);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.builtin;
 
+import io.omerta.protocol.explore.setup.Faults;
 import io.omerta.protocol.v3.fuzz.Script;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attackable;
@@ -8,7 +9,7 @@ import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.Reportable;
 import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.network.fuzz.FuzzSpec;
-import io.omerta.sim.network.plan.run.WatchedLedgers;
+import io.omerta.sim.network.world.WatchedLedgers;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.LinkedHashMap;

@@ -3,11 +3,11 @@ package io.omerta.scenarios.builtin;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.network.plan.Challenge;
-import io.omerta.sim.network.plan.run.WatchedLedgers;
 import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.network.world.WatchedLedgers;
 import java.util.OptionalLong;
 
-/** Records the moves and statements of a plan or a fuzzed history as a session, beside any others. */
+/** Records the moves and statements of a plan, a club or a fuzzed history as a session, beside any others. */
 final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     private static final String SESSION = "ledger";
 
@@ -31,9 +31,9 @@ final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     }
 
     @Override
-    public void moved(long nanos, long untilNanos, String title, String move) {
-        log.fault(title + " " + move, nanos, untilNanos);
-        log.add(new StepLog.Step(nanos, plan.nodes(), SESSION, "moves", title, StepLog.NOBODY, "", "", move));
+    public void moved(int node, long nanos, long untilNanos, String title, String move) {
+        log.fault((title + " " + move).strip(), nanos, untilNanos);
+        log.add(new StepLog.Step(nanos, node, SESSION, "moves", title, StepLog.NOBODY, "", "", move));
     }
 
     @Override

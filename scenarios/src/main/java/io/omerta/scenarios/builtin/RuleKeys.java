@@ -5,8 +5,6 @@ import java.util.List;
 
 /** The keys with which Omerta's workloads change the protocol's rules. */
 interface RuleKeys extends Attacker {
-    /** For a workload without moves. */
-    RuleKeys FAULTS_AND_RULES = new RuleKeys() {};
 
     /** A protocol with other parameters is another protocol: they go, or stay as they are. */
     @Override

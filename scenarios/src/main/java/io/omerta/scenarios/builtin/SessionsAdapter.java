@@ -6,6 +6,7 @@ import io.omerta.scenarios.run.model.AgentWorkload;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.HeapEstimator;
+import io.omerta.scenarios.workload.HeapEstimator.Need;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.Reportable;
 import io.omerta.scenarios.workload.SettingsCheck;
@@ -14,6 +15,7 @@ import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.network.session.SessionWorkload;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationModel;
@@ -62,7 +64,7 @@ record SessionsAdapter(SessionsSpec spec)
         SessionWorkload sessions = ((SessionsModel) model).sessions();
         SessionPlayback playback = new SessionPlayback(
                 spec.protocol().known(),
-                new SeenSteps.Peers(sessions::peer, sessions::address, SessionWorkload::clockMillis),
+                new SeenSteps.Peers(sessions::peer, sessions::address, World::clockMillis),
                 log,
                 new SessionNames()::of);
         sessions.listen(playback);

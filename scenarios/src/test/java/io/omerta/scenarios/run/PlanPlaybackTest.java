@@ -64,6 +64,19 @@ class PlanPlaybackTest {
                 seen.recording().marks().getFirst());
     }
 
+    @ParameterizedTest
+    @CsvSource({"attacks-v3/l01-partition.yaml, 10 h", "hunts/rough-clubs.yaml, 2 d"})
+    void aFaultThatTakesADiskRestoresTheNodeOfAPlanOrClub(String file, String at) throws Exception {
+        String fault =
+                "faults=[{type: crash, at: " + at + ", duration: 1 min, nodes: [node_0], lose_durable_state: true}]";
+        Scenario all = ScenarioLoader.load(Path.of(file), List.of(fault));
+        Scenario scenario =
+                all.variants().isEmpty() ? all : all.variants().getFirst().scenario();
+
+        assertTrue(
+                exported(ReplicationView.record(scenario, 2, "", events -> {})).contains("starts from a backup"));
+    }
+
     @Test
     void aFuzzedHistoryIsShownWithTheSameWordsAndWatchingChangesNothing() throws Exception {
         Scenario scenario = fuzzed("without: [two-thirds], moves: [day-3@360, day-3/attack@533]");
@@ -101,7 +114,7 @@ class PlanPlaybackTest {
         return ScenarioLoader.loadText("fuzzed.yaml", text, Path.of(""), List.of());
     }
 
-    private static String exported(ReplicationView.Seen seen) throws Exception {
+    static String exported(ReplicationView.Seen seen) throws Exception {
         ByteArrayOutputStream trace = new ByteArrayOutputStream();
         PerfettoTrace.write(seen.recording(), trace);
         return new String(

@@ -3,12 +3,16 @@ package io.omerta.scenarios.load.session;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.club.ClubSpec;
+import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.fault.SelectorSchema;
+import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.NumberSchema;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
@@ -103,9 +107,33 @@ final class ClubSchema {
             "the defaults of its keys",
             "Settings for the ledger.");
 
+    private static final Key<NodeSelector> FAULTY_NODES = Key.required(
+            "nodes", SelectorSchema.NODES, "Which members. A count or fraction is drawn from those of each club.");
+    private static final Key<Behaviour> BEHAVIOUR =
+            Key.required("behaviour", ChoiceSchema.of(Behaviour.class), "How they deviate from the protocol.");
+    private static final Key<Long> AFTER = Key.withDefault(
+            "after",
+            new QuantitySchema(Dimension.DURATION, 0, 365 * VirtualTime.DAY, false),
+            "2 d",
+            "For how long each follows the protocol after it has joined.");
+
+    private static final Key<List<ClubSpec.Faulty>> FAULTY = Key.withDefault(
+            "faulty",
+            new ListSchema<>(
+                    "groups of members",
+                    ObjectSchema.of(
+                            "faulty members",
+                            List.of(FAULTY_NODES, BEHAVIOUR, AFTER),
+                            fields -> new ClubSpec.Faulty(
+                                    fields.get(FAULTY_NODES), fields.get(BEHAVIOUR), fields.get(AFTER))),
+                    0,
+                    ClubSpec.MEMBERS_MAX),
+            "[]",
+            "Members that attack the club, and leave when its trade ends. The first group that has a member counts. One member that stays is always honest.");
+
     static final UnionSchema.Kind<ClubSpec> KIND = new UnionSchema.Kind<>(
             "club",
-            "A club of honest full nodes, drawn for each replication from daily hours, holidays, departures and lost disks.",
+            "A club of full nodes, drawn for each replication from daily hours, holidays, departures and lost disks.",
             ObjectSchema.of(
                             "a club",
                             List.of(
@@ -126,7 +154,8 @@ final class ClubSchema {
                                     MeteredSchema.WITHOUT,
                                     MeteredSchema.VERSION,
                                     HARDSHIPS,
-                                    LEDGER),
+                                    LEDGER,
+                                    FAULTY),
                             ClubSchema::bind)
                     .checking(ClubSchema::check));
 
@@ -170,6 +199,7 @@ final class ClubSchema {
                 fields.get(MeteredSchema.WITHOUT),
                 ProtocolParameters.compile(null, new TreeMap<>(), ProtocolChanges.TRANSACTIONS.size()),
                 Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE),
-                Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER));
+                Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER),
+                fields.get(FAULTY));
     }
 }

@@ -3,7 +3,7 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.Findings;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.world.Ruling;
 import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
@@ -38,8 +38,9 @@ final class ClubAudit {
         }
     }
 
-    private final ClubParts parts;
     private final Club club;
+    private final ClubSteward steward;
+    private final MembershipAudit membership;
     private final Copies copies;
     private final BitSet staying;
     private final Map<Integer, Spending> unspent = new TreeMap<>();
@@ -48,9 +49,10 @@ final class ClubAudit {
     private int judgedMinute;
     private int spent;
 
-    ClubAudit(ClubParts parts, Copies copies) {
-        this.parts = parts;
-        this.club = parts.club();
+    ClubAudit(Club club, ClubSteward steward, MembershipAudit membership, Copies copies) {
+        this.club = club;
+        this.steward = steward;
+        this.membership = membership;
         this.copies = copies;
         this.staying = club.plan.staying();
     }
@@ -58,7 +60,7 @@ final class ClubAudit {
     /** To be called at each wake-up. */
     void act(int minute) {
         if (minute < club.plan.auditMinute()) {
-            parts.agenda().wakeAt(club.plan.auditMinute());
+            club.agenda.wakeAt(club.plan.auditMinute());
             return;
         }
         if (verdict == null) {
@@ -68,50 +70,49 @@ final class ClubAudit {
             List.copyOf(unspent.entrySet()).forEach(each -> spend(each.getKey(), each.getValue(), minute));
         }
         // Nothing else would wake a club of servers.
-        parts.agenda().wakeAt(Math.min(club.plan.lastMinute(), (minute / Habit.HOUR + 1L) * Habit.HOUR));
+        club.agenda.wakeAt(Math.min(club.plan.lastMinute(), (minute / Habit.HOUR + 1L) * Habit.HOUR));
     }
 
     private void judge(int minute) {
         // A fault of the scenario may have taken a disk for good.
         club.plan
                 .members()
-                .filter(node -> parts.steward().isUnwanted(node) || club.member(node).peer == null)
+                .filter(node -> steward.isUnwanted(node) || club.ledger(node).isEmpty())
                 .forEach(staying::clear);
         if (staying.isEmpty()) {
             return;
         }
-        LedgerVerdict now =
-                new LedgerVerdict(club, copies, staying, parts.trade().rentals());
+        LedgerVerdict now = new LedgerVerdict(club, copies, staying, club.trade.rentals());
         // What an owner has just ordered is still under way.
-        boolean isCalm = parts.steward().done().stream().allMatch(act -> act.minute() + Habit.HOUR <= minute);
+        boolean isCalm = steward.done().stream().allMatch(act -> act.minute() + Habit.HOUR <= minute);
         if ((isCalm && now.holds()) || minute >= club.plan.settledMinute()) {
             verdict = now;
             judgedMinute = minute;
             club.requireInvariants();
             if (club.spec.mishaps().changeMembership()) {
-                parts.membership().conclude();
+                membership.conclude();
             }
             staying.stream()
-                    .filter(member -> now.balanceMicros(member) > ClubLedgers.CHARGE_MICROS)
+                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > Club.CHARGE_MICROS)
                     .forEach(member ->
-                            unspent.put(member, new Spending(now.balanceMicros(member) - ClubLedgers.CHARGE_MICROS)));
+                            unspent.put(member, new Spending(now.balanceMicros(member) - Club.CHARGE_MICROS)));
         }
     }
 
     private void spend(int payer, Spending spending, int minute) {
         Hash id = spending.id;
         if (spending.payee < 0) {
-            club.member(payer).neighbours.stream()
+            club.neighbours(payer)
                     .filter(other -> club.plan.areOnline(payer, other, minute, minute + STAYING_MINUTES))
                     .findFirst()
                     .ifPresent(payee -> {
                         spending.payee = payee;
-                        parts.commands()
-                                .give(payer, new LedgerCommand.Pay(club.peer(payee), spending.micros).toInput(), 0);
-                        parts.agenda().wakeAt(minute + 1L);
+                        club.nodes.command(
+                                payer, new LedgerCommand.Pay(club.peer(payee), spending.micros).toInput(), 0);
+                        club.agenda.wakeAt(minute + 1L);
                     });
         } else if (id != null
-                && ClubLedgers.ledger(club.member(spending.payee))
+                && club.ledger(spending.payee)
                         .filter(payee -> payee.history().ledger().paidMicros(id) == spending.micros)
                         .isPresent()) {
             unspent.remove(payer);
@@ -166,7 +167,13 @@ final class ClubAudit {
                         "all payments become firm while the witnesses have a quorum, and none that was firm is lost",
                         of(judged -> judged.firmness)),
                 check("balances-spendable", "every member can pay its whole balance to another", spending)));
-        parts.membership().properties().forEach(property -> checks.add(property.check(isOver())));
+        if (!club.spec.faulty().isEmpty()) {
+            checks.add(check(
+                    "bounded-losses",
+                    "no honest provider loses more to attackers than its trust limits, plus its allowance",
+                    of(judged -> judged.bounds)));
+        }
+        membership.properties().forEach(property -> checks.add(property.check(isOver())));
         return checks;
     }
 
@@ -211,12 +218,19 @@ final class ClubAudit {
                 Observation.count(
                         "club.keys_lost",
                         "network keys of which no copy survives",
-                        judged == null ? Double.NaN : parts.membership().isKeyLost() ? 1 : 0),
+                        judged == null ? Double.NaN : membership.isKeyLost() ? 1 : 0),
                 Observation.share(
                         "firm.share",
                         "share of earnings that are firm",
                         judged == null ? Double.NaN : judged.firmShare())));
         seen.addAll(Ruling.observations("club", judged == null ? null : judged.ruling));
+        if (!club.spec.faulty().isEmpty()) {
+            seen.add(new Observation(
+                    "club.attacker_gain",
+                    "VM time that attackers signed for and did not pay",
+                    "cr",
+                    judged == null ? Double.NaN : judged.attackerGainMicros / 1e6));
+        }
         for (Excuse excuse : Excuse.values()) {
             seen.add(new Observation(
                     excuse.metric(),

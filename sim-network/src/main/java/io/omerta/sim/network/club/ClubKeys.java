@@ -9,12 +9,12 @@ import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.ByteString;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The network keys of a club's nodes. At each wake-up it does what their meshes do, by the decisions of {@link KeyAccess}. */
@@ -22,14 +22,12 @@ final class ClubKeys {
     private static final SharedKey FIRST = new SharedKey(ByteString.of(new byte[SharedKey.BYTES]));
 
     private final Club club;
-    private final ClubTrade trade;
-    private final ClubTrade.Commands commands;
     private final KeyAccess[] access;
 
     private record Folder(KeyAccess access, Choice choice, int invite) {}
 
-    /** By node and minute. */
-    private final Map<List<Integer>, Folder> backups = new LinkedHashMap<>();
+    /** By node and time. */
+    private final Map<List<Number>, Folder> backups = new LinkedHashMap<>();
 
     private final BitSet closing = new BitSet();
     private final BitSet defiant = new BitSet();
@@ -40,18 +38,21 @@ final class ClubKeys {
     /** What the folder of each node says that it follows. */
     private final Choice[] choices;
 
+    /** The pairs whose keys and lists do not let them connect. */
+    private final boolean[][] refused;
+
     private int appointments;
     private int keys;
 
-    ClubKeys(Club club, ClubTrade trade, ClubTrade.Commands commands) {
+    ClubKeys(Club club) {
         this.club = club;
-        this.trade = trade;
-        this.commands = commands;
         Appointment founding = new Appointment(club.peer(ClubPlan.STEWARD), FIRST.id());
         this.invites = new int[club.count()];
         this.choices = new Choice[club.count()];
         this.access = new KeyAccess[club.count()];
-        club.plan.members().forEach(node -> configure(node, Choice.of(founding), FIRST));
+        this.refused = new boolean[club.count()][club.count()];
+        Arrays.fill(choices, Choice.of(founding));
+        Arrays.setAll(access, node -> accessUnder(node, choices[node], FIRST));
     }
 
     /** Whether a node's owner has taken an invite since the last appointment was asked for. */
@@ -66,7 +67,7 @@ final class ClubKeys {
 
     /** A running member asks to be appointed under a new network key. */
     void appoint(int node, boolean isForced) {
-        commands.give(node, new MemberCommand.Appoint(keyOf(++keys).id(), isForced).toInput(), 0);
+        club.nodes.order(node, new MemberCommand.Appoint(keyOf(++keys).id(), isForced));
     }
 
     /** Its node has done so. It changes to that key, and has an invite for the others. */
@@ -86,7 +87,37 @@ final class ClubKeys {
 
     private void configure(int node, Choice choice, SharedKey key) {
         choices[node] = choice;
-        access[node] = new KeyAccess(club.member(node).identity, Membership.under(choice), List.of(key), List.of());
+        change(node, accessUnder(node, choice, key));
+    }
+
+    private KeyAccess accessUnder(int node, Choice choice, SharedKey key) {
+        return new KeyAccess(club.member(node).identity, Membership.under(choice), List.of(key), List.of());
+    }
+
+    /** Keys matter only in a club whose steward does more than admit. */
+    private void change(int node, KeyAccess next) {
+        access[node] = next;
+        for (int other = 0; club.spec.mishaps().changeMembership() && other < club.count(); other++) {
+            boolean isRefused = other != node && !haveKeyFor(node, other);
+            if (isRefused != refused[node][other]) {
+                refused[node][other] = isRefused;
+                refused[other][node] = isRefused;
+                club.nodes.connections().touch(node);
+            }
+        }
+    }
+
+    private Stream<SharedKey> common(int one, int other) {
+        return access[one].usable().stream().filter(access[other].usable()::contains);
+    }
+
+    private boolean haveKeyFor(int one, int other) {
+        return common(one, other).anyMatch(key -> admits(one, other, key) && admits(other, one, key));
+    }
+
+    /** Whether two nodes become or stay neighbours if they reach each other. */
+    boolean accept(int one, int other) {
+        return !refused[one][other];
     }
 
     /** @param chosenMillis 0 for a node that begins with this invite */
@@ -98,20 +129,21 @@ final class ClubKeys {
 
     /** The node may not yet have taken the last choice of its folder. */
     private Choice presentChoice(int node) {
-        return Optional.ofNullable(club.member(node).peer)
+        return club.nodes
+                .peerOnPresentDisk(node)
                 .map(Peer::members)
                 .map(Membership::choice)
                 .filter(choice -> choice.chosenMillis() >= choices[node].chosenMillis())
                 .orElse(choices[node]);
     }
 
-    void backUp(int node, int minute) {
-        backups.put(List.of(node, minute), new Folder(access[node], choices[node], invites[node]));
+    void backUp(int node) {
+        backups.put(List.of(node, club.nowNanos()), new Folder(access[node], choices[node], invites[node]));
     }
 
-    void restoreBackup(int node, int minute) {
-        Folder folder = Objects.requireNonNull(backups.get(List.of(node, minute)));
-        access[node] = folder.access();
+    void restoreBackup(int node, long backupNanos) {
+        Folder folder = Objects.requireNonNull(backups.get(List.of(node, backupNanos)));
+        change(node, folder.access());
         choices[node] = folder.choice();
         invites[node] = folder.invite();
     }
@@ -119,13 +151,14 @@ final class ClubKeys {
     /** From now on a node ignores lists, and trades with whoever lets it. */
     void defy(int node) {
         defiant.set(node);
+        change(node, access[node]);
     }
 
     /** Applies the list of a running node. Rentals that it ends have until the next call to close. */
     void follow(int node) {
-        Peer peer = club.member(node).peer;
+        Peer peer = club.nodes.peer(node).orElseThrow();
         KeyAccess before = access[node];
-        if (peer == null || peer.members().list() == null || peer.members().equals(before.list())) {
+        if (peer.members().list() == null || peer.members().equals(before.list())) {
             return;
         }
         KeyAccess next = with(node, peer.members(), List.of());
@@ -133,9 +166,9 @@ final class ClubKeys {
                 node,
                 !closing.get(node)
                         && !defiant.get(node)
-                        && trade.part(node, peer, other -> next.cutsOff(other, before)));
+                        && club.trade.part(node, peer, other -> next.cutsOff(other, before)));
         if (!closing.get(node)) {
-            access[node] = next;
+            change(node, next);
         }
     }
 
@@ -149,14 +182,11 @@ final class ClubKeys {
 
     /** Two running nodes reach each other. Returns whether they become or stay neighbours. */
     boolean meet(int one, int other) {
-        List<SharedKey> common = access[one].usable().stream()
-                .filter(access[other].usable()::contains)
-                .toList();
-        boolean areNeighbours = common.stream().anyMatch(key -> admits(one, other, key) && admits(other, one, key));
+        boolean areNeighbours = accept(one, other);
         if (areNeighbours) {
             fetchKeys(one, other);
             fetchKeys(other, one);
-        } else if (!common.isEmpty()) {
+        } else if (common(one, other).findAny().isPresent()) {
             sendNotice(one, other);
             sendNotice(other, one);
         }
@@ -174,7 +204,7 @@ final class ClubKeys {
 
     private void fetchKeys(int node, int from) {
         if (access[node].wantsKeys() || defiant.get(node)) {
-            access[node] = with(node, access[node].list(), access[from].keysFor(club.peer(node)));
+            change(node, with(node, access[node].list(), access[from].keysFor(club.peer(node))));
         }
     }
 
@@ -184,14 +214,11 @@ final class ClubKeys {
                 && known.list() != null
                 && (known.number() != access[to].list().number()
                         || !known.keyIds().equals(access[to].list().keyIds()))) {
-            ClubLedgers.ledger(club.member(from))
-                    .ifPresent(ledger -> commands.give(
+            club.ledger(from)
+                    .ifPresent(ledger -> club.nodes.order(
                             to,
                             new MemberCommand.Notice(
-                                            club.peer(from),
-                                            ledger.memberships().notice())
-                                    .toInput(),
-                            0));
+                                    club.peer(from), ledger.memberships().notice())));
         }
     }
 }

@@ -1,19 +1,24 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.protocol.host.HostLimits;
-import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
-import io.omerta.sim.network.Network;
-import io.omerta.sim.network.NodeLifecycle;
-import io.omerta.sim.network.host.HostListener;
-import io.omerta.sim.network.host.SimHost;
-import io.omerta.sim.network.host.SimHostOptions;
-import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.session.behaviour.Occasion;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.network.world.WatchedLedgers;
+import io.omerta.sim.network.world.WorldListener;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
@@ -21,171 +26,125 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Runs one club: switches its computers on and off by the plan, and connects those that can reach each other. */
-final class ClubModel implements ReplicationModel {
-    /** IP, UDP, and the transport's sequence number and tag. */
-    private static final int HEADER_BYTES = 60;
-
+/** Runs one club. It wakes the owners and the audit after each change, and is silent while nothing happens. */
+final class ClubModel implements ReplicationModel, WatchedLedgers {
     private final Club club;
     private final ClubPlan plan;
-    private final Network network;
-    private final Computers computers;
-    private final ClubTrade trade;
-    private final ClubKeys keys;
     private final ClubSteward steward;
+    private final ClubOwners owners;
     private final MembershipAudit membership;
-    private final SimHost host;
-    private final Agenda agenda;
-    private final ClubLedgers ledgers;
+    private final Copies copies;
+    private final ClubAudit audit;
+    private final ClubReport report;
     private final Deque<ClubPlan.Event> events;
     private final Deque<ClubPlan.Wish> wishes;
 
+    /** Null unless somebody watches. */
+    private @Nullable Listener spectator;
+
+    /** How many of the stewards' acts it has been shown. */
+    private int shownActs;
+
     ClubModel(ClubSpec spec, WorkloadContext context) {
-        this.network = context.network();
-        this.club = new Club(spec, network, context.streams());
+        this.club = new Club(spec, context.network(), context.streams(), new Events(), this::wake);
         this.plan = club.plan;
         this.events = new ArrayDeque<>(plan.events());
         this.wishes = new ArrayDeque<>(plan.wishes());
-        this.computers = new Computers(club, this::command);
-        this.trade = new ClubTrade(club, this::command);
-        this.keys = new ClubKeys(club, trade, this::command);
-        this.steward = new ClubSteward(club, keys, this::command, context.streams());
-        this.membership = new MembershipAudit(club, keys, steward);
-        long epochNanos = SessionWorkload.clockMillis(0) * VirtualTime.MILLISECOND;
-        this.host = new SimHost(
-                network,
-                "protocol",
-                this::node,
-                new SimHostOptions(HostLimits.DEFAULT, HEADER_BYTES, 0, epochNanos, true, true, false),
-                HostListener.NONE);
-        this.agenda = new Agenda(network.kernel(), plan.lastMinute(), this::wake);
-        ClubParts parts = new ClubParts(club, agenda, this::command, computers, trade, keys, steward, membership);
-        this.ledgers = new ClubLedgers(parts, spec.ledger(), context);
-        network.addLifecycle(new NodeLifecycle() {
-            @Override
-            public void onCrash(int node, boolean durableStateLost) {
-                if (node < plan.size()) {
-                    plan.members().forEach(other -> computers.connect(node, other, false));
-                    if (durableStateLost) {
-                        club.member(node).restoreKeys();
-                        club.lostDisk(node);
-                    }
-                }
-            }
-        });
-    }
-
-    private Machine node(int node) {
-        if (node >= plan.size()) {
-            return (nowNanos, input, effects) -> {};
-        }
-        Member member = club.member(node);
-        trade.restarted(node);
-        command(node, new MemberCommand.Follow(keys.choice(node)).toInput(), 0);
-        return ledgers.node(member);
-    }
-
-    private void command(int node, Input.Command command, long delayNanos) {
-        host.command(node, command.name(), command.argument(), club.nowNanos() + delayNanos);
+        this.steward = new ClubSteward(club, context.streams());
+        this.owners = new ClubOwners(club, steward, context.streams());
+        this.membership = new MembershipAudit(club, steward);
+        this.copies = new Copies(club);
+        this.audit = new ClubAudit(club, steward, membership, copies);
+        this.report = new ClubReport(club, steward);
     }
 
     @Override
     public void start() {
-        plan.members().forEach(computers::switchOff);
-
-        // A small club leaves nodes unused, which the charts would count as running.
-        for (int node = plan.size(); node < network.population().nodes(); node++) {
-            network.control().crash(node, false);
-        }
-        agenda.wakeAt(0);
+        club.nodes.start();
+        Stream.concat(plan.events().stream(), plan.intentions().stream()).forEach(event -> {
+            club.agenda.wakeAt(event.minute());
+            club.agenda.wakeAt(event.until());
+        });
+        plan.wishes().forEach(wish -> club.agenda.wakeAt(wish.minute()));
     }
 
     private void wake(int minute) {
         while (!events.isEmpty() && events.element().minute() <= minute) {
-            ClubPlan.Event event = events.remove();
-            if (event.delayMillis() == 0) {
-                happen(event);
-            } else {
-                long nanos = club.nowNanos() + event.delayMillis() * VirtualTime.MILLISECOND;
-                network.kernel().scheduleControl(nanos, "club: mishap", () -> happen(event));
-            }
+            show(events.element());
+            invite(events.remove());
         }
-        ledgers.prepare(minute);
+        owners.appoint(minute);
         for (int node = 0; node < plan.size(); node++) {
-            computers.followPlan(node, minute);
-            if (network.isAwake(node)) {
-                keys.follow(node);
+            club.agenda.wakeAt(plan.nextSwitch(node, minute));
+            if (club.isRunning(node)) {
+                club.keys.follow(node);
             }
             for (int other = 0; other < node; other++) {
-                computers.connect(node, other, computers.reachEachOther(node, other) && meet(node, other));
+                meet(node, other);
             }
         }
-        ledgers.advise(minute);
+        owners.act(minute);
         while (!wishes.isEmpty() && wishes.element().minute() <= minute) {
-            trade.rent(wishes.remove());
+            club.trade.rent(wishes.remove());
         }
-        ledgers.audit(minute);
+        audit.act(minute);
+        steward.done().stream().skip(shownActs).forEach(this::show);
+        shownActs = steward.done().size();
         if (finished()) {
-            network.kernel().stop();
+            club.network.kernel().stop();
         }
-    }
-
-    private boolean meet(int one, int other) {
-        if (!club.spec.mishaps().changeMembership()) {
-            return true;
-        }
-        boolean areNeighbours = keys.meet(one, other);
-        membership.met(one, other, areNeighbours);
-        membership.met(other, one, areNeighbours);
-        return areNeighbours;
     }
 
     /** Nobody invites an expelled member. */
-    private void invite(Member member, int inviter) {
-        if (inviter >= 0 && !steward.isUnwanted(member.node)) {
-
-            keys.takeInvite(member.node, inviter, 0);
+    private void invite(ClubPlan.Event event) {
+        boolean needsInvite = event.kind() == ClubPlan.Kind.JOINS || event.kind() == ClubPlan.Kind.RESTORES_KEYS;
+        if (needsInvite && event.other() >= 0 && !steward.isUnwanted(event.member())) {
+            club.keys.takeInvite(event.member(), event.other(), 0);
         }
     }
 
-    private void happen(ClubPlan.Event event) {
-        Member member = club.member(event.member());
-        switch (event.kind()) {
-            case JOINS -> invite(member, event.other());
-            case BACKS_UP -> {
-                member.backUp(event.minute());
-                keys.backUp(member.node, event.minute());
-            }
-            case HOLIDAY,
-                    IS_CUT_OFF,
-                    HAS_WRONG_CLOCK,
-                    IS_EXPELLED,
-                    BECOMES_STEWARD,
-                    IS_APPOINTED,
-                    IS_REPLACED_AS_WITNESS -> {}
-            case LEAVES, POWER_CUT -> computers.switchOff(member.node);
-            case RESTORES_BACKUP -> {
-                computers.switchOff(member.node);
-                member.restoreBackup(event.other());
-                club.lostDisk(member.node);
-                keys.restoreBackup(member.node, event.other());
-                membership.lostDisk(member.node);
-            }
-            case RESTORES_KEYS -> {
-                computers.switchOff(member.node);
-                member.restoreKeys();
-                club.lostDisk(member.node);
-                invite(member, event.other());
-
-                membership.lostDisk(member.node);
-            }
+    private void meet(int one, int other) {
+        if (club.spec.mishaps().changeMembership() && club.nodes.reachEachOther(one, other)) {
+            boolean areNeighbours = club.keys.meet(one, other);
+            membership.met(one, other, areNeighbours);
+            membership.met(other, one, areNeighbours);
         }
     }
 
     @Override
+    public void listen(Listener listener) {
+        spectator = listener;
+        club.nodes.watch(peer -> club.name(club.node(peer)), id -> Optional.empty(), List.of(), listener);
+    }
+
+    private void show(ClubPlan.Event event) {
+        show(
+                event.member(),
+                Math.min(event.until(), plan.auditMinute()) * VirtualTime.MINUTE,
+                () -> report.text(event));
+    }
+
+    private void show(int member, long untilNanos, Supplier<String> what) {
+        if (spectator != null) {
+            long now = club.nowNanos();
+            spectator.moved(member, now, Math.max(now, untilNanos), club.name(member) + " " + what.get(), "");
+        }
+    }
+
+    @Override
+    public OptionalLong lossNanos() {
+        return club.nodes.lossNanos();
+    }
+
+    @Override
     public boolean finished() {
-        return ledgers.isOver();
+        return audit.isOver();
     }
 
     @Override
@@ -195,22 +154,29 @@ final class ClubModel implements ReplicationModel {
 
     @Override
     public List<ReplicationFindings.Check> checks() {
-        return ledgers.checks();
+        return audit.checks();
     }
 
     @Override
     public List<Observation> observations() {
-        return ledgers.observations();
+        return Stream.of(audit.observations(), report.observations(), report.ofLedger(), owners.observations())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public List<Notice> notices() {
+        return club.attackers.notices(plan.calmMinute() * VirtualTime.MINUTE);
     }
 
     @Override
     public List<Panel> panels() {
-        return new ClubReport(club, trade, steward).panels();
+        return report.panels();
     }
 
     @Override
     public List<Records> records() {
-        return new ClubReport(club, trade, steward).records();
+        return report.records();
     }
 
     @Override
@@ -219,6 +185,99 @@ final class ClubModel implements ReplicationModel {
                 "Good clubs: {club.good}; funded rentals served: {rentals.served_share}",
                 List.of("club.good", "rentals.served_share"),
                 List.of(),
-                ledgers.losses());
+                audit.losses());
+    }
+
+    private final class Events implements WorldListener {
+        @Override
+        public Machine starts(int node, Machine machine) {
+            Member member = club.member(node);
+            if (member.isRestored) {
+                member.isRestored = false;
+                member.restoredMinute = club.minute();
+            }
+            Behaviour behaviour = club.attackers.behaviour(node, club.nowNanos());
+            if (behaviour != null && !member.hasTurned) {
+                member.hasTurned = true;
+                show(node, 0, () -> "begins to act as a " + ChoiceSchema.word(behaviour));
+            }
+            club.trade.restarted(node);
+            club.nodes.order(node, new MemberCommand.Follow(club.keys.choice(node)));
+            return machine;
+        }
+
+        @Override
+        public SessionObserver sessionsOf(int node) {
+            return club.trade.observer(node);
+        }
+
+        @Override
+        public void declined(int provider, PeerId consumer, Decline reason) {
+            club.trade.declined(provider, club.node(consumer), reason);
+        }
+
+        @Override
+        public void deviated(int node) {
+            club.attackers.note(node, club.nowNanos(), Occasion.Seen::deviated);
+        }
+
+        @Override
+        public void taken(int node, Statement statement) {
+            copies.taken(node, statement);
+            if (copies.fact(statement.id()) instanceof Fact.Admission admission
+                    && admission.member().equals(club.peer(node))) {
+                Member member = club.member(node);
+                member.grantMicros = Math.max(member.grantMicros, admission.grantMicros());
+                club.agenda.wakeAt(club.minute() + 1L);
+            }
+        }
+
+        @Override
+        public void changed(int node) {
+            for (Deal deal : club.member(node).sales) {
+                MoneyLock lock = deal.lock;
+                if (deal.firmNanos < 0
+                        && lock != null
+                        && club.nodes.ledger(node).history().firm().counts(lock.id())) {
+                    deal.firmNanos = club.nowNanos();
+                }
+            }
+        }
+
+        @Override
+        public void paid(int node, PeerId payee, long micros, Hash payment) {
+            audit.paid(node, payment);
+        }
+
+        @Override
+        public void refused(int node, String why) {
+            audit.refused(node, why);
+        }
+
+        @Override
+        public void backedUp(int node) {
+            club.keys.backUp(node);
+        }
+
+        @Override
+        public void restored(int node, OptionalLong backupNanos) {
+            club.member(node).isRestored = true;
+            club.member(node).lossMinutes.add(club.minute());
+            backupNanos.ifPresent(nanos -> club.keys.restoreBackup(node, nanos));
+            membership.lostDisk(node);
+        }
+
+        /** Lists have spread a minute later, and a little after that the owners look. */
+        @Override
+        public void connectionsChanged() {
+            club.agenda.wakeAt(club.minute() + 1L);
+            club.agenda.wakeAt((long) club.minute() + ClubSteward.ADMISSION_MINUTES);
+        }
+
+        @Override
+        public void parted(int one, int other, long sinceNanos) {
+            copies.parted(one, other, sinceNanos);
+            copies.parted(other, one, sinceNanos);
+        }
     }
 }

@@ -1,10 +1,6 @@
 package io.omerta.sim.network.club;
 
-import static java.util.Objects.requireNonNull;
-
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Obstacle;
@@ -13,14 +9,13 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,7 +38,6 @@ final class ClubOwners {
         NEVER
     }
 
-    private final ClubParts parts;
     private final Club club;
     private final ClubSteward steward;
     private final Manner manner;
@@ -58,26 +52,20 @@ final class ClubOwners {
     /** The forced terms that were ordered while over two thirds of the witnesses had not left. */
     private int forcedWithQuorum;
 
-    ClubOwners(ClubParts parts, RandomStreams streams) {
-        this.parts = parts;
-        this.club = parts.club();
-        this.steward = parts.steward();
+    ClubOwners(Club club, ClubSteward steward, RandomStreams streams) {
+        this.club = club;
+        this.steward = steward;
         RandomStream random = streams.stream("club.manner");
         this.manner = club.spec.ownersIntervene() ? Manner.values()[random.nextInt(3)] : Manner.NEVER;
         this.goodbyeMinutes = random.nextInt(3 * Habit.DAY);
     }
 
     private IntStream running() {
-        return club.plan.members().filter(node -> club.network.isAwake(node) && !steward.isUnwanted(node));
+        return club.plan.members().filter(node -> club.isRunning(node) && !steward.isUnwanted(node));
     }
 
     private LedgerNode ledger(int node) {
-        return ClubLedgers.ledger(club.member(node)).orElseThrow();
-    }
-
-    private Membership list(int node) {
-        Peer peer = club.member(node).peer;
-        return Objects.requireNonNull(peer).members();
+        return club.ledger(node).orElseThrow();
     }
 
     // ---- The steward
@@ -85,11 +73,10 @@ final class ClubOwners {
     /** The members agree on one successor, and each takes its invite on meeting somebody who has. */
     void appoint(int minute) {
         running()
-                .forEach(node -> ClubLedgers.ledger(club.member(node))
-                        .ifPresent(ledger -> steward.noteHandovers(
-                                node, ledger.history().offices().handovers())));
+                .forEach(node -> steward.noteHandovers(
+                        node, ledger(node).history().offices().handovers()));
         if (appointee >= 0) {
-            parts.keys().changeKey(appointee);
+            club.keys.changeKey(appointee);
             appointee = -1;
         }
         for (int round = 0; round < club.count(); round++) {
@@ -101,26 +88,21 @@ final class ClubOwners {
                             .ifPresent(inviter -> follow(node, inviter)));
         }
         if (manner != Manner.NEVER && minute < club.plan.settledMinute() && minute >= nextListMinute) {
-            started()
+            running()
                     .filter(node -> hasNewestInvite(node)
-                            && club.member(node).neighbours.cardinality() > 0
+                            && club.neighbours(node).findAny().isPresent()
                             && wantsAnotherSteward(node, minute))
                     .findFirst()
                     .ifPresent(node -> appointItself(node, minute));
         }
     }
 
-    /** The running nodes whose {@code status} can be read. */
-    private IntStream started() {
-        return running().filter(node -> club.member(node).peer != null);
-    }
-
     private IntStream meets(int node) {
-        return running().filter(other -> other != node && parts.computers().reachEachOther(node, other));
+        return running().filter(other -> other != node && club.nodes.reachEachOther(node, other));
     }
 
     private boolean hasNewestInvite(int node) {
-        return parts.keys().hasNewestInvite(node);
+        return club.keys.hasNewestInvite(node);
     }
 
     /** Friends know whether the steward is away or only unreachable, and do not depose one that is there. */
@@ -138,7 +120,7 @@ final class ClubOwners {
 
     private void appointItself(int node, int minute) {
         steward.note(ClubPlan.Kind.IS_APPOINTED, node, steward.inOffice());
-        parts.keys().appoint(node, forces(node, minute));
+        club.keys.appoint(node, forces(node, minute));
         hasAppointed = true;
         appointee = node;
         lookAgain(minute);
@@ -146,24 +128,18 @@ final class ClubOwners {
 
     private void lookAgain(int minute) {
         nextListMinute = minute + ClubSteward.ADMISSION_MINUTES;
-        parts.agenda().wakeAt(minute + 1L);
-        parts.agenda().wakeAt(nextListMinute);
+        club.agenda.wakeAt(minute + 1L);
+        club.agenda.wakeAt(nextListMinute);
     }
 
     private void follow(int node, int inviter) {
-        parts.keys()
-                .takeInvite(
-                        node,
-                        inviter,
-                        ClubLedgers.ledger(club.member(node))
-                                .map(ledger -> ledger.office().nextChoiceMillis(clockMillis(node)))
-                                .orElse(clockMillis(node)));
-        parts.commands().give(node, new MemberCommand.Follow(parts.keys().choice(node)).toInput(), 0);
-        parts.agenda().wakeAt(club.minute() + 1L);
+        club.keys.takeInvite(node, inviter, club.nodes.nextChoiceMillis(node));
+        club.nodes.order(node, new MemberCommand.Follow(club.keys.choice(node)));
+        club.agenda.wakeAt(club.minute() + 1L);
     }
 
     private long clockMillis(int node) {
-        return SessionWorkload.clockMillis(club.network.clockNanos(node));
+        return World.clockMillis(club.network.clockNanos(node));
     }
 
     // ---- Force
@@ -194,7 +170,7 @@ final class ClubOwners {
         return (waits.stream().anyMatch(Obstacle::needsForce)
                         || !history.terms().isQuorum(terms.present(), able)
                         || givesUpRestore(node, minute))
-                && requireNonNull(club.member(node).peer).ledger().needsForce();
+                && club.nodes.peer(node).orElseThrow().ledger().needsForce();
     }
 
     /** Whether the owner of a restored sole witness stops waiting for the members that have not answered. */
@@ -218,7 +194,6 @@ final class ClubOwners {
                 .toList();
         forcedWithQuorum += history.terms().isQuorum(history.offices().present(), remaining) ? 1 : 0;
         club.member(node).hasConfirmedRisk |= givesUpRestore(node, minute);
-        club.dossier.forcedInOffice();
         return true;
     }
 
@@ -245,7 +220,7 @@ final class ClubOwners {
 
     void act(int minute) {
         int office = steward.inOffice();
-        if (club.network.isAwake(office) && minute >= nextListMinute && actAsSteward(office, minute)) {
+        if (club.isRunning(office) && minute >= nextListMinute && actAsSteward(office, minute)) {
             lookAgain(minute);
         }
         running().filter(node -> node >= club.plan.founders()).forEach(node -> tryGrant(node, minute));
@@ -255,11 +230,10 @@ final class ClubOwners {
     private boolean actAsSteward(int office, int minute) {
         Member member = club.member(office);
         if (!ledger(office).office().unheardPeers().isEmpty()) {
-            parts.agenda()
-                    .wakeAt((long) member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES));
+            club.agenda.wakeAt((long) member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES));
         }
         return hasNewestInvite(office)
-                && list(office).steward().equals(Optional.of(club.peer(office)))
+                && club.list(office).steward().equals(Optional.of(club.peer(office)))
                 && (steward.act(minute)
                         || ((manner != Manner.NEVER || givesUpRestore(office, minute))
                                 && replaceWitnesses(office, minute)));
@@ -282,26 +256,25 @@ final class ClubOwners {
                                 .filter(node -> club.member(node).isGranted
                                         && !club.plan.hasBeenAway(node, ClubPlan.Kind.LEAVES, 0, minute))
                                 .mapToObj(club::peer))
-                .filter(peer -> list(office).isListed(peer) && !gone.contains(peer))
+                .filter(peer -> club.list(office).isListed(peer) && !gone.contains(peer))
                 .toList();
         List<PeerId> next = WitnessChoice.fill(List.of(self), candidates);
         witnesses.stream()
                 .filter(gone::contains)
                 .forEach(peer -> steward.note(ClubPlan.Kind.IS_REPLACED_AS_WITNESS, club.node(peer), office));
-        parts.commands()
-                .give(office, new MemberCommand.SetWitnesses(next, List.of(), forces(office, minute)).toInput(), 0);
+        club.nodes.order(office, new MemberCommand.SetWitnesses(next, List.of(), forces(office, minute)));
         return true;
     }
 
     /** A newcomer rents as soon as it sees its grant. */
     private void tryGrant(int node, int minute) {
         if (club.member(node).grantMicros > 0 && !haveTried.get(node) && minute < club.plan.calmMinute() - Habit.HOUR) {
-            club.member(node).neighbours.stream()
+            club.neighbours(node)
                     .filter(other -> club.plan.areOnline(node, other, minute, minute + 5))
                     .findFirst()
                     .ifPresent(provider -> {
                         haveTried.set(node);
-                        parts.trade().rent(new ClubPlan.Wish(minute, node, provider, FIRST_RENTAL_MINUTES));
+                        club.trade.rent(new ClubPlan.Wish(minute, node, provider, FIRST_RENTAL_MINUTES));
                     });
         }
     }

@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -303,6 +304,24 @@ final class ClubPlan {
         }
     }
 
+    /** Attackers leave when trade ends. If only they have linked the others, those meet for the first hour of each further day. */
+    void dismiss(Set<Integer> attackers) {
+        for (int attacker : attackers) {
+            if (staying.get(attacker)) {
+                staying.clear(attacker);
+                absent(new Event(calmMinute, lastMinute() + DAY, attacker, Kind.LEAVES, -1));
+            }
+        }
+        events.sort(Comparator.comparingInt(Event::minute));
+        if (!areLinked(staying)) {
+            for (int minute = calmMinute + HOUR; minute < lastMinute(); minute += DAY) {
+                for (int member : staying.stream().toArray()) {
+                    online.get(member).set(minute, minute + HOUR);
+                }
+            }
+        }
+    }
+
     private int between(int least, int bound) {
         return least + random.nextInt(bound - least);
     }
@@ -380,6 +399,11 @@ final class ClubPlan {
 
     List<Event> events() {
         return Collections.unmodifiableList(events);
+    }
+
+    /** The smaller side of the partition, if there is one. */
+    List<Event> cutOff() {
+        return Collections.unmodifiableList(cutOff);
     }
 
     /** What the steward does at its first chance between an event's two times. */

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The metrics, charts and tables that describe a club and its rentals. */
-record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
+record ClubReport(Club club, ClubSteward steward) {
     List<Observation> observations() {
 
         return Stream.concat(
@@ -33,8 +33,10 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "club.stewards_lost",
                         "stewards that left without a successor",
                         club.plan.staying().get(steward.inOffice()) ? 0 : 1),
-                Observation.count("rentals.cut_short", "rentals that an expulsion ended", (double)
-                        trade.rentals().stream().filter(deal -> deal.isCutShort).count()));
+                Observation.count(
+                        "rentals.cut_short", "rentals that an expulsion ended", (double) club.trade.rentals().stream()
+                                .filter(deal -> deal.isCutShort)
+                                .count()));
     }
 
     private List<ClubPlan.Event> history() {
@@ -44,7 +46,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     }
 
     private List<Observation> ofTrade() {
-        List<Deal> rentals = trade.rentals();
+        List<Deal> rentals = club.trade.rentals();
         double served = (double) rentals.stream().filter(deal -> deal.isServed).count();
         return List.of(
                 Observation.count("club.members", "members", club.count()),
@@ -75,7 +77,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
 
     List<Observation> ofLedger() {
         List<Deal> served =
-                trade.rentals().stream().filter(deal -> deal.isServed).toList();
+                club.trade.rentals().stream().filter(deal -> deal.isServed).toList();
         List<Deal> firsts = firstRentals();
         double[] firstSeconds = firsts.stream()
                 .filter(deal -> deal.isServed)
@@ -91,7 +93,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                 Observation.count(
                         "rentals.wrong_clock",
                         "funded rentals that were not served while a party's clock was wrong",
-                        (double) trade.rentals().stream()
+                        (double) club.trade.rentals().stream()
                                 .filter(deal -> !deal.isServed && hasWrongClock(deal))
                                 .count()),
                 Observation.count("rentals.first", "newcomers that tried to rent", firsts.size()),
@@ -125,7 +127,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
 
     /** Each newcomer's first attempt, whether it was served or not. */
     private List<Deal> firstRentals() {
-        List<Deal> rentals = trade.rentals();
+        List<Deal> rentals = club.trade.rentals();
         return IntStream.range(club.plan.founders(), club.count())
                 .mapToObj(newcomer -> rentals.stream()
                         .filter(deal -> deal.consumer == newcomer)
@@ -157,7 +159,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
 
     List<Panel> panels() {
         Map<String, Double> reasons = new TreeMap<>();
-        trade.rentals().stream()
+        club.trade.rentals().stream()
                 .filter(deal -> !deal.isServed)
                 .forEach(deal -> reasons.merge(failure(deal), 1.0, Double::sum));
         return List.of(new CountPanel(
@@ -172,7 +174,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     }
 
     List<Records> records() {
-        List<Deal> rentals = trade.rentals();
+        List<Deal> rentals = club.trade.rentals();
         List<ClubPlan.Event> events = history();
         List<Records> tables = new ArrayList<>(List.of(
                 new Records(
@@ -214,7 +216,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
         return tables;
     }
 
-    private String text(ClubPlan.Event event) {
+    String text(ClubPlan.Event event) {
         return switch (event.kind()) {
             case JOINS ->
                 (event.other() < 0 ? "founds the club" : "is invited by " + club.name(event.other())) + " ("

@@ -2,6 +2,8 @@ package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.WorkloadContext;
@@ -9,7 +11,7 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.List;
 
 /**
- * A small network of honest full nodes, drawn anew for each replication from the daily hours and mishaps of its members.
+ * A small network of full nodes, drawn anew for each replication from the daily hours and mishaps of its members.
  *
  * @param membersMin the network's node count is the maximum
  * @param days of trade and mishaps; a long holiday extends them
@@ -32,7 +34,8 @@ public record ClubSpec(
         List<MoneyRule> without,
         SessionProtocol protocol,
         Hardships hardships,
-        Ledger ledger)
+        Ledger ledger,
+        List<Faulty> faulty)
         implements ModelledWorkload {
     /** All running members are neighbours, so the work grows with the square of their number. */
     public static final int MEMBERS_MAX = 50;
@@ -77,7 +80,15 @@ public record ClubSpec(
         }
     }
 
+    /**
+     * Members that attack the club.
+     *
+     * @param afterNanos for how long each follows the protocol after it has joined
+     */
+    public record Faulty(NodeSelector nodes, Behaviour behaviour, long afterNanos) {}
+
     public ClubSpec {
+        faulty = List.copyOf(faulty);
         without = List.copyOf(without);
     }
 
@@ -95,7 +106,8 @@ public record ClubSpec(
                 without,
                 other,
                 hardships,
-                ledger);
+                ledger,
+                faulty);
     }
 
     @Override

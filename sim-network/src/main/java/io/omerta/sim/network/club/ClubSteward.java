@@ -2,7 +2,6 @@ package io.omerta.sim.network.club;
 
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.node.Office;
 import io.omerta.protocol.wire.Hash;
@@ -24,20 +23,15 @@ final class ClubSteward {
     static final int ADMISSION_MINUTES = 5;
 
     private final Club club;
-    private final ClubKeys keys;
 
-    private final ClubTrade.Commands commands;
     private final RandomStream defiance;
     private final List<ClubPlan.Event> intentions;
     private final List<ClubPlan.Event> done = new ArrayList<>();
     private final BitSet unwanted = new BitSet();
     private final Set<Hash> seenHandovers = new LinkedHashSet<>();
 
-    ClubSteward(Club club, ClubKeys keys, ClubTrade.Commands commands, RandomStreams streams) {
+    ClubSteward(Club club, RandomStreams streams) {
         this.club = club;
-        this.keys = keys;
-
-        this.commands = commands;
         this.defiance = streams.stream("club.defiance");
         this.intentions = new ArrayList<>(club.plan.intentions());
     }
@@ -73,7 +67,7 @@ final class ClubSteward {
     void noteHandovers(int node, List<Term> handovers) {
         for (Term term : handovers) {
             if (term.key() == null
-                    && keys.hasNewestInvite(node)
+                    && club.keys.hasNewestInvite(node)
                     && seenHandovers.add(term.id())
                     && term.equals(handovers.getLast())) {
                 note(ClubPlan.Kind.BECOMES_STEWARD, club.node(term.steward()), club.node(term.signer()));
@@ -82,27 +76,22 @@ final class ClubSteward {
     }
 
     private Office office(int node) {
-        return ClubLedgers.ledger(club.member(node)).orElseThrow().office();
+        return club.ledger(node).orElseThrow().office();
     }
 
     /** Returns whether the steward has given a command. */
     boolean act(int minute) {
         int node = inOffice();
-        Member member = club.member(node);
-        Peer peer = member.peer;
-        if (peer == null
-                || !peer.members().steward().equals(Optional.of(club.peer(node)))
-                || !member.obstacle.isEmpty()
-                || (peer.members().list() != null && office(node).actRefusal().isPresent())
-                || member.neighbours.isEmpty()
-                || minute < member.restoredMinute + ADMISSION_MINUTES) {
+        Membership list = club.list(node);
+        if (!list.steward().equals(Optional.of(club.peer(node)))
+                || (list.list() != null && office(node).actRefusal().isPresent())
+                || club.neighbours(node).findAny().isEmpty()
+                || minute < club.member(node).restoredMinute + ADMISSION_MINUTES) {
             return false;
         }
-        boolean hasAdmitted = admit(node, peer.members(), minute);
+        boolean hasAdmitted = admit(node, list, minute);
         for (ClubPlan.Event intention : List.copyOf(intentions)) {
-            if (minute >= intention.minute()
-                    && minute < intention.until()
-                    && carryOut(intention, node, peer.members())) {
+            if (minute >= intention.minute() && minute < intention.until() && carryOut(intention, node, list)) {
                 if (intention.kind() == ClubPlan.Kind.IS_EXPELLED) {
                     note(intention.kind(), intention.member(), node);
                 }
@@ -122,7 +111,7 @@ final class ClubSteward {
 
         boolean setsGrant = list.grantMicros() < Club.GRANT_MICROS;
         if (setsGrant) {
-            commands.give(steward, new MemberCommand.SetGrant(Club.GRANT_MICROS).toInput(), 0);
+            club.nodes.order(steward, new MemberCommand.SetGrant(Club.GRANT_MICROS));
         }
         List<Member> present = newcomers.stream()
                 .filter(member -> !club.plan.hasBeenAway(member.node, ClubPlan.Kind.LEAVES, 0, minute))
@@ -135,7 +124,7 @@ final class ClubSteward {
     private boolean admit(int steward, Stream<Member> members, boolean withGrant) {
         List<PeerId> peers = members.map(member -> club.peer(member.node)).toList();
         if (!peers.isEmpty()) {
-            commands.give(steward, new MemberCommand.Admit(peers, withGrant).toInput(), 0);
+            club.nodes.order(steward, new MemberCommand.Admit(peers, withGrant));
         }
         return !peers.isEmpty();
     }
@@ -147,8 +136,7 @@ final class ClubSteward {
         boolean expels = intention.kind() == ClubPlan.Kind.IS_EXPELLED;
         boolean isPossible = expels
                 ? staysLinkedWithout(member)
-                : club.member(steward).neighbours.get(member)
-                        && club.member(member).obstacle.isEmpty()
+                : club.areNeighbours(steward, member)
                         && !unwanted.get(member)
                         && office(steward).termRefusal(false).isEmpty();
         if (member == steward || !list.isListed(peer) || !isPossible) {
@@ -157,15 +145,12 @@ final class ClubSteward {
         if (expels) {
             unwanted.set(member);
             if (defiance.nextBoolean()) {
-                keys.defy(member);
+                club.keys.defy(member);
             }
         } else {
             intentions.remove(intention);
         }
-        commands.give(
-                steward,
-                (expels ? new MemberCommand.Expel(List.of(peer)) : new MemberCommand.HandOver(peer)).toInput(),
-                0);
+        club.nodes.order(steward, expels ? new MemberCommand.Expel(List.of(peer)) : new MemberCommand.HandOver(peer));
         return true;
     }
 

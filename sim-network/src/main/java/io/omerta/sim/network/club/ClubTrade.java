@@ -1,13 +1,18 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.protocol.host.Input;
+import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -17,8 +22,9 @@ import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.kernel.VirtualTime;
-import io.omerta.sim.network.session.ProviderMachines;
-import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.world.ProviderMachines;
+import io.omerta.sim.network.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,18 +44,13 @@ final class ClubTrade {
     /** A provider may wait two hours before it serves. */
     private static final int WAIT_MINUTES = 150;
 
-    /** Gives a node a command after a delay. */
-    interface Commands {
-        void give(int node, Input.Command command, long delayNanos);
-    }
-
     private final Club club;
-    private final Commands commands;
+    private final StatementReader reader;
     private final Map<Hash, Deal> deals = new LinkedHashMap<>();
 
-    ClubTrade(Club club, Commands commands) {
+    ClubTrade(Club club) {
         this.club = club;
-        this.commands = commands;
+        this.reader = new StatementReader(club.identities.hasher(), club.identities.verifier());
     }
 
     List<Deal> rentals() {
@@ -59,10 +60,10 @@ final class ClubTrade {
     /** Rents for as much of the wish as the consumer can pay with money that it has had for a day. */
     void rent(ClubPlan.Wish wish) {
         int length = (int) Math.min(wish.length(), fundedMicros(wish.consumer()) / MINUTE_MICROS - SPARE_MINUTES);
-        if (length >= SPARE_MINUTES && club.member(wish.consumer()).neighbours.get(wish.provider())) {
+        if (length >= SPARE_MINUTES && club.areNeighbours(wish.consumer(), wish.provider())) {
 
             long nowNanos = club.network.clockNanos(wish.consumer());
-            long untilMillis = SessionWorkload.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
+            long untilMillis = World.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
             begin(
                     wish.consumer(),
                     wish.provider(),
@@ -72,15 +73,18 @@ final class ClubTrade {
         }
     }
 
-    /** By the owner's own count: a node's ledger must not decide which rentals are tried. */
+    /** By the owner's own count: a node's ledger must not decide which rentals are tried. An attacker tries them all. */
     private long fundedMicros(int member) {
-        long micros = club.member(member).grantMicros - ClubLedgers.CHARGE_MICROS;
+        if (!club.isHonest(member)) {
+            return Long.MAX_VALUE;
+        }
+        long micros = club.member(member).grantMicros - Club.CHARGE_MICROS;
         for (Deal deal : deals.values()) {
             boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
             if (deal.provider == member && isOld) {
                 micros += deal.earnedMicros;
             } else if (deal.consumer == member && (deal.lock != null || deal.obstacle.isEmpty())) {
-                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + ClubLedgers.CHARGE_MICROS;
+                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + Club.CHARGE_MICROS;
             }
         }
         return micros;
@@ -96,24 +100,45 @@ final class ClubTrade {
                 provider,
                 micros,
                 length);
-        Peer seller = club.member(provider).peer;
-        deal.isListed = seller != null && seller.members().isListed(club.peer(consumer));
+        deal.isListed = club.list(provider).isListed(club.peer(consumer));
         deals.put(deal.session, deal);
         club.member(provider).sales.add(deal);
-        for (int party : List.of(consumer, provider)) {
-            if (!club.member(party).obstacle.isEmpty()) {
-                deal.hinder((party == consumer ? "the consumer" : "the provider") + " waits: "
-                        + club.member(party).obstacle);
-                return;
-            }
-        }
         List<Value> arguments = new ArrayList<>(List.of(salt, club.peer(provider), new Value.Int(micros)));
         arguments.addAll(terms);
         trigger(consumer, new SessionKey("00@2", deal.session, "Consumer"), "lock", 0, arguments);
     }
 
-    /** A state machine of a node took an input. */
-    void stepped(SessionKey key, MachineView machine, boolean hasArrived) {
+    /** Sees the sessions of a node. */
+    SessionObserver observer(int node) {
+        return new SessionObserver() {
+            @Override
+            public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
+                stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
+            }
+
+            @Override
+            public Steps stepsOf(SessionKey session) {
+                return new Steps() {
+                    private int state = -1;
+
+                    @Override
+                    public void stepped(Step step) {
+                        // Steps that are replayed from the journal were seen when they happened.
+                        if (!club.nodes.isReplaying(node)) {
+                            took(session, step.after(), state != step.after().stateNumber());
+                            club.attackers.note(node, club.nowNanos(), seen -> seen.stepped(session));
+                        }
+                        state = step.after().stateNumber();
+                    }
+                };
+            }
+
+            @Override
+            public void refused(SessionRefusal reason, String detail) {}
+        };
+    }
+
+    private void took(SessionKey key, MachineView machine, boolean hasArrived) {
         Deal deal = deals.get(key.session());
         if (deal == null) {
             return;
@@ -131,7 +156,7 @@ final class ClubTrade {
     private void arrived(Deal deal, SessionKey key, MachineView machine) {
         switch (key.transaction() + " " + key.role() + " " + machine.state().name()) {
             case "00@2 Consumer FAILED" -> deal.hinder(((Text) machine.variable("reason")).text());
-            case "00@2 Consumer LOCKED" -> deal.lock = club.reader.lock((Struct) machine.variable("lock"));
+            case "00@2 Consumer LOCKED" -> deal.lock = reader.lock((Struct) machine.variable("lock"));
             case "00@2 Provider WAITING" -> deal.hinder("the provider waits two hours for the lock to become firm");
             case "00@2 Provider EXPIRED" -> deal.hinder("the provider made an offer, but did not take the lock");
             case "00@2 Provider DECLINED" -> deal.hinder("the provider declined the lock");
@@ -153,7 +178,9 @@ final class ClubTrade {
                 deal.endedMinute = club.minute();
             }
             case "01@2 Consumer METERED" -> {
-                if (!deal.isServed) {
+                if (isIdle(deal.provider)) {
+                    deal.hinder("the provider runs no VM");
+                } else if (!deal.isServed) {
                     deal.isServed = true;
                     trigger(
                             deal.consumer,
@@ -193,7 +220,7 @@ final class ClubTrade {
                         endings.addAll(some);
                     });
         }
-        endings.forEach(ending -> commands.give(node, ending.toInput(), 0));
+        endings.forEach(ending -> club.nodes.command(node, ending.toInput(), 0));
         return !endings.isEmpty();
     }
 
@@ -214,13 +241,17 @@ final class ClubTrade {
 
     ComputePort vms(Member member) {
         return new ProviderMachines(
-                member.vm, (session, provider) -> member.neighbours.get(club.node(provider)), session -> {
+                member.vm, (session, provider) -> club.areNeighbours(member.node, club.node(provider)), session -> {
                     Deal deal = deals.get(session);
-                    return deal != null && deal.isVmRunning;
+                    return deal != null && deal.isVmRunning && !isIdle(deal.provider);
                 });
     }
 
+    private boolean isIdle(int provider) {
+        return club.attackers.behaviour(provider, club.nowNanos()) == Behaviour.IDLE_PROVIDER;
+    }
+
     private void trigger(int node, SessionKey key, String name, long delayNanos, List<Value> arguments) {
-        commands.give(node, new SessionCommand.Trigger(key, name, arguments).toInput(), delayNanos);
+        club.nodes.command(node, new SessionCommand.Trigger(key, name, arguments).toInput(), delayNanos);
     }
 }

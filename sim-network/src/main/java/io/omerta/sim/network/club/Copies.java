@@ -6,6 +6,7 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.VirtualTime;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every admission, entry and outcome that a member of a v3 club has signed, and who has a copy. The loss of all copies is excused only
+ * Every admission, entry and outcome that a member of a club has signed, and who has a copy. The loss of all copies is excused only
  * if their holders never had the chance to pass one on.
  */
-final class Copies implements Computers.Partings {
+final class Copies {
     /** A holder that had a neighbour for so long had the chance. */
     private static final long PASSING_NANOS = 2 * VirtualTime.MINUTE;
 
@@ -27,19 +28,22 @@ final class Copies implements Computers.Partings {
     private final Set<Hash> releasedLocks = new LinkedHashSet<>();
     private final Set<Hash> withheld = new LinkedHashSet<>();
 
+    /** By honest member: when it last took each statement about money. */
+    private final Map<Integer, Map<Hash, Long>> takenNanos = new LinkedHashMap<>();
+
     Copies(Club club) {
         this.club = club;
     }
 
-    void taken(Member member, Statement statement) {
+    void taken(int node, Statement statement) {
 
         Fact fact = statement.fact(signed::get);
         if (fact == null) {
-            throw new IllegalStateException(club.name(member.node) + " has taken the invalid " + statement);
+            throw new IllegalStateException(club.name(node) + " has taken the invalid " + statement);
         }
         signed.putIfAbsent(fact.id(), fact);
         if (isAboutMoney(fact)) {
-            member.takenNanos.put(fact.id(), club.nowNanos());
+            takenNanos.computeIfAbsent(node, first -> new LinkedHashMap<>()).put(fact.id(), club.nowNanos());
         }
         if (statement.kind() == Kind.RELEASE) {
             Fact.Lock lock = ((Fact.Outcome) fact).lock();
@@ -52,18 +56,18 @@ final class Copies implements Computers.Partings {
         return fact instanceof Fact.Candidate || fact instanceof Fact.Admission;
     }
 
-    @Override
-    public void parted(int from, int to, long sinceNanos) {
+    /** A connection has ended. Both nodes are still as they were, also if one has just lost its disk. */
+    void parted(int from, int to, long sinceNanos) {
         long latestNanos = club.nowNanos() - PASSING_NANOS;
-        if (sinceNanos > latestNanos) {
+        if (sinceNanos > latestNanos || !club.isHonest(to)) {
             return;
         }
         // A node rightly refuses a release that is not due by its own clock.
         long itsSeconds = club.clockSeconds(club.network.clockNanos(to) - PASSING_NANOS);
-        Map<Hash, Long> theirs = club.member(to).takenNanos;
-        club.member(from).takenNanos.forEach((id, nanos) -> {
+        takenNanos.getOrDefault(from, Collections.emptyMap()).forEach((id, nanos) -> {
             if (nanos <= latestNanos
-                    && !theirs.containsKey(id)
+                    && !holds(to, id)
+                    && holds(from, id)
                     && releasesDueSeconds.getOrDefault(id, Long.MIN_VALUE) <= itsSeconds) {
                 withheld.add(id);
             }
@@ -90,6 +94,10 @@ final class Copies implements Computers.Partings {
     }
 
     boolean isHeld(Fact fact, BitSet members) {
-        return members.stream().anyMatch(node -> club.member(node).takenNanos.containsKey(fact.id()));
+        return members.stream().anyMatch(node -> holds(node, fact.id()));
+    }
+
+    private boolean holds(int node, Hash id) {
+        return club.nodes.ledger(node).archive().holds(id);
     }
 }

@@ -13,8 +13,9 @@ enum Excuse {
     /** A restored member has spent the same money twice, or its income was lost. Its last entries wait. */
     NEGATIVE_SUM("debts of accounts that have signed for more than they have"),
 
-    /** The judge's cause: restored witnesses have signed for two rivals. */
-    RESTORED_WITNESSES("firm locks that were lost, because over a third of their witnesses were restored"),
+    /** The judge's cause: restored or faulty witnesses have signed for two rivals. */
+    RESTORED_WITNESSES("firm locks that were lost, because over a third of their witnesses were restored or faulty"),
+    FAULTY_STEWARD("firm locks that were lost, because the steward was faulty"),
     FORCED_TERM("firm locks that were lost, because an owner forced a term"),
     NO_QUORUM("earnings that are not firm, because witnesses that are gone or wait have not signed"),
     /** Only a forced term ends that. */

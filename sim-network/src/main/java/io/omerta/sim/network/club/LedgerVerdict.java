@@ -1,30 +1,33 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.UnpaidTime;
-import io.omerta.sim.network.session.history.Dossier;
-import io.omerta.sim.network.session.history.FirmPayment;
+import io.omerta.sim.network.session.history.Earnings;
 import io.omerta.sim.network.session.history.PlainSums;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.session.history.ProviderLosses;
 import io.omerta.sim.network.session.history.SignedSums;
 import io.omerta.sim.network.session.history.SignedSums.Transfer;
+import io.omerta.sim.network.world.Dossier;
+import io.omerta.sim.network.world.FirmPayment;
+import io.omerta.sim.network.world.Ruling;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -42,11 +45,14 @@ final class LedgerVerdict {
     final Findings sums = new Findings();
     final Findings earnings = new Findings();
     final Findings firmness = new Findings();
+    final Findings bounds = new Findings();
     final Map<Excuse, Long> excusedMicros = new EnumMap<>(Excuse.class);
 
     /** Null unless the ledgers agree. */
     @Nullable
     Ruling ruling;
+
+    long attackerGainMicros;
 
     private final Club club;
     private final Copies copies;
@@ -80,11 +86,12 @@ final class LedgerVerdict {
         if (judgeAgreement()) {
             judgeSums();
             judgeFirmness();
+            staying.stream().forEach(this::judgeSalesToAttackers);
         }
     }
 
     boolean holds() {
-        return Stream.of(agreement, sums, earnings, firmness).allMatch(findings -> findings.violations() == 0);
+        return Stream.of(agreement, sums, earnings, firmness, bounds).allMatch(findings -> findings.violations() == 0);
     }
 
     /** Who lost what, the greatest first. */
@@ -101,7 +108,7 @@ final class LedgerVerdict {
         return (double) firmMicros / (double) paidMicros;
     }
 
-    /** Restores have caused them, since nobody lies. */
+    /** Restores or attackers have caused them. */
     long contestedSlots() {
         return signed.contestedSlots();
     }
@@ -112,11 +119,7 @@ final class LedgerVerdict {
     }
 
     private LedgerNode node(int member) {
-        return ClubLedgers.ledger(club.member(member)).orElseThrow();
-    }
-
-    private Membership list(int member) {
-        return Objects.requireNonNull(club.member(member).peer).members();
+        return club.ledger(member).orElseThrow();
     }
 
     // ---- What has survived
@@ -145,7 +148,8 @@ final class LedgerVerdict {
                         account,
                         Excuse.LOST_STATEMENT,
                         micros - signed.grantsMicros().getOrDefault(account, 0L)));
-        for (Deal deal : rentals) {
+        for (Deal deal :
+                rentals.stream().filter(each -> club.isHonest(each.provider)).toList()) {
             MoneyLock lock = deal.lock;
             long unclaimed = lock == null ? 0 : deal.earnedMicros - ever.paysMicros(lock.id());
             if (lock != null && unclaimed > 0 && couldNotClose(deal, lock) && !isReleasedInFull(deal, lock)) {
@@ -163,6 +167,7 @@ final class LedgerVerdict {
     /** Whether the consumer has released the lock with all its receipts at hand, so that the provider's did not matter. */
     private boolean isReleasedInFull(Deal deal, MoneyLock lock) {
         return deal.closedMinute == Integer.MAX_VALUE
+                && club.isHonest(deal.consumer)
                 && copies.isReleased(lock.id())
                 && club.member(deal.consumer).lossMinutes.stream().allMatch(loss -> loss < deal.minute);
     }
@@ -209,8 +214,10 @@ final class LedgerVerdict {
             expect(
                     agreement,
                     other.members().equals(history.members())
-                            && list(member).appointment().equals(list(first).appointment())
-                            && list(member).number() == list(first).number(),
+                            && club.list(member)
+                                    .appointment()
+                                    .equals(club.list(first).appointment())
+                            && club.list(member).number() == club.list(first).number(),
                     () -> pair + " follow different member lists");
             expect(
                     agreement,
@@ -234,6 +241,10 @@ final class LedgerVerdict {
     // ---- Plain sums
 
     private void judgeSums() {
+        if (!club.attackers.members().isEmpty()) {
+            expectUntouchedBalances();
+            return;
+        }
         Ledger ledger = history.ledger();
         Map<PeerId, Long> plain = new TreeMap<>(signed.grantsMicros());
         for (Transfer each : signed.transfers()) {
@@ -261,7 +272,11 @@ final class LedgerVerdict {
                 sums,
                 staying.cardinality() < club.count() || club.plan.members().anyMatch(this::hasLostDisk),
                 () -> "accounts are overdrawn by " + credits(debt) + ", although nobody has lost anything");
-        // A debt excuses only the debtors and their payees.
+        expectUntouchedBalances();
+    }
+
+    /** A debt or a double spend excuses only its own account and that one's payees. */
+    private void expectUntouchedBalances() {
         PlainSums.of(history).balancesMicros(this::stays).forEach(this::expectBalance);
     }
 
@@ -294,7 +309,7 @@ final class LedgerVerdict {
             paidMicros += history.ledger().paidMicros(transfer.origin().id());
             firmMicros += history.firm().paidMicros(transfer.origin().id());
         }
-        Ruling found = club.dossier.judge(history, staying);
+        Ruling found = club.nodes.dossier().judge(history, staying);
         ruling = found;
         for (Deal deal : rentals) {
             if (deal.lock != null && deal.firmNanos >= 0 && history.fact(deal.lock.id()) != null) {
@@ -341,11 +356,54 @@ final class LedgerVerdict {
         boolean isLost = firm.isLostIn(history.ledger());
         if (isLost && found.explain(firm).isPresent()) {
             Excuse excuse = found.causeOf(firm)
-                    .map(cause -> cause == Judge.Cause.FORCED ? Excuse.FORCED_TERM : Excuse.RESTORED_WITNESSES)
+                    .map(cause -> switch (cause) {
+                        case FORCED -> Excuse.FORCED_TERM;
+                        case STEWARD -> Excuse.FAULTY_STEWARD;
+                        case WITNESSES, NONE -> Excuse.RESTORED_WITNESSES;
+                    })
                     .orElse(Excuse.LOST_STATEMENT);
             lose(club.peer(deal.provider), excuse, lock.amountMicros());
         } else {
             expect(firmness, !isLost, () -> "the lock of minute " + deal.minute + " was firm, and no longer counts");
+        }
+    }
+
+    // ---- Attackers
+
+    /** A provider's limits begin anew with each disk. */
+    private void judgeSalesToAttackers(int provider) {
+        Member member = club.member(provider);
+        Map<Long, List<Earnings.Sale>> byDisk = new TreeMap<>();
+        Set<Hash> firm = new LinkedHashSet<>();
+        for (Deal deal : member.sales) {
+            MoneyLock lock = deal.lock;
+            if (lock != null && !club.isHonest(deal.consumer)) {
+                long disk = member.lossMinutes.stream()
+                        .filter(loss -> loss < deal.minute)
+                        .count();
+                byDisk.computeIfAbsent(disk, first -> new ArrayList<>())
+                        .add(new Earnings.Sale(
+                                provider,
+                                lock.id(),
+                                lock.account(),
+                                deal.earnedMicros,
+                                deal.earnedMicros,
+                                deal.minute * VirtualTime.MINUTE));
+                if (deal.firmNanos >= 0) {
+                    firm.add(lock.id());
+                }
+            }
+        }
+        long allowance = ProviderLosses.allowanceMicros(Club.RATE_MICROS, club.plan.calmMinute() * VirtualTime.MINUTE);
+        for (List<Earnings.Sale> sales : byDisk.values()) {
+            ProviderLosses lost = ProviderLosses.of(
+                    sales, history, firm::contains, lock -> false, consumer -> club.memberTrustMicros());
+            attackerGainMicros += lost.unpaid();
+            expect(
+                    bounds,
+                    lost.beyondTrust() <= allowance,
+                    () -> club.name(provider) + " has lost " + credits(lost.atItsRisk()) + ", which is "
+                            + credits(lost.beyondTrust() - allowance) + " more than its trust limits and allowance");
         }
     }
 
@@ -354,7 +412,7 @@ final class LedgerVerdict {
     }
 
     private boolean stays(PeerId member) {
-        return staying.get(club.node(member));
+        return club.node(member) >= 0 && staying.get(club.node(member));
     }
 
     private String name(PeerId member) {
@@ -363,8 +421,8 @@ final class LedgerVerdict {
 
     /** An excuse for money that a member does not get. The other excuses are for money that is held up. */
     private void lose(PeerId member, Excuse excuse, long micros) {
-        excuse(excuse, micros);
-        if (micros > 0) {
+        if (micros > 0 && club.isHonest(club.node(member))) {
+            excuse(excuse, micros);
             lostMicros.merge(new Loser(name(member), excuse), micros, Long::sum);
         }
     }

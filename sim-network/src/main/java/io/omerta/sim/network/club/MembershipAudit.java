@@ -1,7 +1,6 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.sim.network.session.check.Findings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,9 +28,9 @@ final class MembershipAudit {
 
     private boolean isKeyLost;
 
-    MembershipAudit(Club club, ClubKeys keys, ClubSteward steward) {
+    MembershipAudit(Club club, ClubSteward steward) {
         this.club = club;
-        this.keys = keys;
+        this.keys = club.keys;
         this.steward = steward;
         this.tolerated = new int[club.count()][club.count()];
         this.haveMet = new boolean[club.count()][club.count()];
@@ -55,11 +54,6 @@ final class MembershipAudit {
         return properties;
     }
 
-    private Membership list(int node) {
-        Peer peer = club.member(node).peer;
-        return peer == null ? Membership.NONE : peer.members();
-    }
-
     void lostDisk(int node) {
         club.plan.members().forEach(other -> {
             haveMet[node][other] = false;
@@ -69,14 +63,17 @@ final class MembershipAudit {
 
     /** To be called at each wake-up, both ways, for running nodes that can reach each other. */
     void met(int node, int other, boolean areNeighbours) {
-        Membership list = list(node);
+        if (!club.isHonest(node)) {
+            return;
+        }
+        Membership list = club.list(node);
         if (list.expelled().contains(club.peer(other)) && steward.isUnwanted(other) && !steward.isUnwanted(node)) {
             tolerated[node][other] = areNeighbours ? tolerated[node][other] + 1 : 0;
             isolation.expect(
                     tolerated[node][other] < CLOSING_MINUTES,
                     club.nowNanos(),
                     () -> "the expelled " + club.name(other) + " is still connected to " + club.name(node));
-        } else if (!steward.isUnwanted(node) && !steward.isUnwanted(other)) {
+        } else if (!steward.isUnwanted(node) && !steward.isUnwanted(other) && club.isHonest(other)) {
             if (haveMet[node][other] || club.minute() >= club.plan.auditMinute()) {
                 connections.expect(
                         areNeighbours,
@@ -98,7 +95,7 @@ final class MembershipAudit {
                 .filter(node -> !steward.isUnwanted(node))
                 .toArray();
         Membership newest = Arrays.stream(staying)
-                .mapToObj(this::list)
+                .mapToObj(club::list)
                 .max(Comparator.comparingLong(Membership::number))
                 .orElseThrow();
         String keyId =
@@ -111,7 +108,7 @@ final class MembershipAudit {
         String commonId = isKeyLost ? keys.of(staying[0]).key().id() : keyId;
         for (int node : staying) {
             connections.expect(
-                    list(node).number() == newest.number(),
+                    club.list(node).number() == newest.number(),
                     club.nowNanos(),
                     () -> club.name(node) + " lacks the newest list");
             connections.expect(

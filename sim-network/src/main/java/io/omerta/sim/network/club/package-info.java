@@ -1,7 +1,6 @@
 /**
- * Clubs of honest full nodes, drawn from people's habits: daily hours, holidays, departures, lost disks and restores. {@code ClubPlan} draws a club and
- * {@code ClubModel} runs it; {@code ClubLedgers} adds the nodes and their audit. May import
- * {@code session}.
+ * Clubs of full nodes, drawn from people's habits: daily hours, holidays, departures, lost disks and restores. {@code ClubPlan} draws a club,
+ * {@code ClubParticipants} makes a world of it, and {@code ClubModel} wakes its owners and its audit. May import {@code world} and {@code session}.
  */
 @NullMarked
 package io.omerta.sim.network.club;

@@ -11,16 +11,13 @@ import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.fuzz.Script;
 import io.omerta.protocol.v3.fuzz.Spectator;
 import io.omerta.protocol.v3.fuzz.Violation;
-import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Statement;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
-import io.omerta.sim.network.plan.run.LedgerSteps;
-import io.omerta.sim.network.plan.run.WatchedLedgers;
-import io.omerta.sim.network.session.history.FirmPayment;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.network.world.LedgerSteps;
+import io.omerta.sim.network.world.WatchedLedgers;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.stats.Observation;
@@ -29,10 +26,8 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -40,12 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a whole history on the fuzzer's own host. The kernel then passes through its events, which gives the run its trace and length. */
 final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, LedgerSteps.Host {
-    private record Place(int node, Hash id) {}
 
     private final FuzzSpec spec;
     private final WorkloadContext context;
     private final EventKernel kernel;
-    private final Map<Place, FirmPayment> firm = new LinkedHashMap<>();
     private @Nullable Club club;
     private @Nullable Listener listener;
     private @Nullable LedgerSteps steps;
@@ -150,7 +143,7 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
     public void noted(String event) {
         kernel.scheduleControl(nowNanos(), event, () -> {});
         if (listener != null) {
-            listener.moved(nowNanos(), nowNanos(), event, "");
+            listener.moved(Fuzzer.MEMBERS_MAX, nowNanos(), nowNanos(), event, "");
         }
     }
 
@@ -162,11 +155,12 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
         }
     }
 
-    /** What only the lost disk knew is no loss. */
     @Override
     public void restored(Member member) {
-        firm.keySet().removeIf(place -> place.node() == club().members.indexOf(member));
-        hasNews = true;
+        if (steps != null) {
+            steps.restored(club().members.indexOf(member));
+            hasNews = true;
+        }
     }
 
     @Override
@@ -183,11 +177,6 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
     public void listen(Listener told) {
         listener = told;
         steps = new LedgerSteps(this, told);
-    }
-
-    @Override
-    public int nodes() {
-        return Fuzzer.MEMBERS_MAX;
     }
 
     /** Other claims are broken where the history ends. */
@@ -225,20 +214,5 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
     @Override
     public String name(PeerId peer) {
         return club().name(peer);
-    }
-
-    @Override
-    public boolean isLost(int node, Hash id) {
-        History history = history(node);
-        Place place = new Place(node, id);
-        Fact fact = history.fact(id);
-        FirmPayment raised = fact instanceof Fact.Payment || fact instanceof Fact.Lock
-                ? FirmPayment.ifRaised(firm.get(place), history.firm(), id)
-                : null;
-        if (raised != null) {
-            firm.put(place, raised);
-        }
-        FirmPayment was = firm.get(place);
-        return was != null && was.isLostIn(history.ledger());
     }
 }

@@ -9,12 +9,7 @@ import java.util.function.IntPredicate;
 
 /** What the simulator knows of its full nodes, for the properties that judge them. */
 record FullNodeFacts(
-        Network network,
-        SessionPopulation population,
-        WholePeers peers,
-        MachineReach reach,
-        Absences absences,
-        IntPredicate honest)
+        Network network, SessionPopulation population, MachineReach reach, Absences absences, IntPredicate honest)
         implements ServiceFacts {
 
     int count() {

@@ -4,8 +4,6 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
-import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.host.RunningTimers;
 import io.omerta.protocol.session.SessionHost;
 import org.jspecify.annotations.Nullable;
 
@@ -35,23 +33,6 @@ final class HonestNode implements Machine {
         machine.on(nowNanos, input, effects);
         watch.pause(false);
         showChain(again, effects);
-    }
-
-    @Override
-    public void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
-        machine.onMessage(nowNanos, from, message, effects);
-        showChain(false, effects);
-    }
-
-    @Override
-    public boolean lendsRoomForTimers() {
-        return machine.lendsRoomForTimers();
-    }
-
-    @Override
-    public void onTimer(long nowNanos, RunningTimers room, long timer, Effects effects) {
-        machine.onTimer(nowNanos, room, timer, effects);
-        showChain(false, effects);
     }
 
     @SuppressWarnings("ReferenceEquality") // a chain that has not grown is the same object

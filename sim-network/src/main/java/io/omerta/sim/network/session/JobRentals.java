@@ -8,6 +8,7 @@ import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.world.World;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -117,9 +118,7 @@ final class JobRentals {
 
     JobEvent.Term term(JobRental rental) {
         return new JobEvent.Term(
-                rental.id,
-                SessionWorkload.clockMillis(rental.endNanos),
-                spec.arrivals().hourlyRateMicros());
+                rental.id, World.clockMillis(rental.endNanos), spec.arrivals().hourlyRateMicros());
     }
 
     void extend(JobRental rental, long seconds) {
@@ -137,7 +136,7 @@ final class JobRentals {
         for (JobRental rental : open.values()) {
             if (rental.isReleased) {
                 rental.sessions.release();
-            } else if (rental.sessions.advance(SessionWorkload.clockMillis(kernel.now()))) {
+            } else if (rental.sessions.advance(World.clockMillis(kernel.now()))) {
                 metrics.renewals++;
             }
         }
@@ -148,8 +147,7 @@ final class JobRentals {
         for (JobRental rental : open.values()) {
             if (account.locking == null
                     && rental.isInUse()
-                    && rental.sessions.isDue(
-                            SessionWorkload.clockMillis(kernel.now()), neededMillis.applyAsLong(rental))
+                    && rental.sessions.isDue(World.clockMillis(kernel.now()), neededMillis.applyAsLong(rental))
                     && owners.canAfford(node, amountMicros)) {
                 locks(rental.sessions.renew(amountMicros), rental);
             }

@@ -15,6 +15,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.workload.JobRules;
 import io.omerta.sim.network.workload.SessionsSpec.Job;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayDeque;
@@ -121,8 +122,10 @@ final class JobRun {
             events.add(rentals.term(rental));
             machines.breakOff(rental.session, world.providers().lifeNanos(rental.provider));
             world.timers()
-                    .after(rental.provider, world.providers().untilNoticeNanos(rental.provider), () -> world.places()
-                            .reclaim(rental.provider, rental.id));
+                    .after(
+                            rental.provider,
+                            world.providers().untilNoticeNanos(rental.provider),
+                            () -> world.places().reclaim(rental.provider, rental.id));
             if (!world.providers().abusesNotices(rental.provider)) {
                 servedNanos = Math.min(servedNanos, kernel.now());
             }
@@ -310,8 +313,7 @@ final class JobRun {
 
     private void deliver(Scheduler running) {
         while (!events.isEmpty()) {
-            running.on(SessionWorkload.clockMillis(kernel.now()), events.remove())
-                    .forEach(this::perform);
+            running.on(World.clockMillis(kernel.now()), events.remove()).forEach(this::perform);
         }
     }
 

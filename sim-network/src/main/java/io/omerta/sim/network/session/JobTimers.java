@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.world.World;
 import java.util.Objects;
 
 /** The timers of simulated jobs and their providers. They also fire while their node is down. */
@@ -15,7 +16,7 @@ final class JobTimers {
     }
 
     long nowMillis() {
-        return SessionWorkload.clockMillis(kernel.now());
+        return World.clockMillis(kernel.now());
     }
 
     /** Does nothing for a time beyond the end of the clock. */

@@ -16,6 +16,9 @@ import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.world.Identities;
+import io.omerta.sim.network.world.Self;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.Arrays;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionPopulation implements PeerDirectory {
     /** What clocks show when the run begins. */
-    static final long EPOCH_MILLIS = 1_700_000_000_000L;
+    static final long EPOCH_MILLIS = World.EPOCH_MILLIS;
 
     /** When the chains of all nodes began. */
     private static final long BORN_MILLIS = EPOCH_MILLIS - TimeUnit.DAYS.toMillis(120);

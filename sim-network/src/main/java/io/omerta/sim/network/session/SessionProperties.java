@@ -13,6 +13,7 @@ import io.omerta.sim.network.session.check.StepsHold;
 import io.omerta.sim.network.session.check.TakenOnce;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.world.Identities;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.host.Input;
-import io.omerta.protocol.host.MachineFactory;
+import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.host.Eavesdropper;
-import io.omerta.sim.network.host.HostListener;
-import io.omerta.sim.network.host.SimHost;
-import io.omerta.sim.network.host.SimHostOptions;
 import io.omerta.sim.network.overlay.EclipsedOverlay;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.region.NodePopulation;
@@ -24,6 +24,9 @@ import io.omerta.sim.network.session.wire.NetworkAttacker;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.Workload;
+import io.omerta.sim.network.world.FullNodes;
+import io.omerta.sim.network.world.World;
+import io.omerta.sim.network.world.WorldListener;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
@@ -39,7 +42,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +52,6 @@ import org.jspecify.annotations.Nullable;
  * them is checked after every event.
  */
 public final class SessionWorkload implements Workload {
-    private static final long EPOCH_NANOS = TimeUnit.MILLISECONDS.toNanos(SessionPopulation.EPOCH_MILLIS);
-
-    /** Bytes of a datagram beside the envelope: IP, UDP, and the transport's own sequence and tag. */
-    private static final int HEADER_BYTES = 60;
-
     private final SessionsSpec spec;
     private final Network network;
     private final EventKernel kernel;
@@ -68,16 +66,16 @@ public final class SessionWorkload implements Workload {
     private final SessionProperties properties;
     private final NetworkAttacker attacker;
     private final TransitionCounts transitions;
-    private final SimHost host;
+    private final FullNodes full;
     private final SessionStarts starts;
     private final SessionLedgers ledgers;
-    private final TrafficMetrics traffic = new TrafficMetrics(HEADER_BYTES);
+    private final TrafficMetrics traffic = new TrafficMetrics(World.Wiring.HEADER_BYTES);
     private final RentalFailures failures;
 
     /** What consumers have to do, if there is a job. */
     private final @Nullable SimulatedJobs job;
 
-    private final WholePeers whole;
+    private final MachineReach reach;
 
     private boolean ended;
 
@@ -109,33 +107,31 @@ public final class SessionWorkload implements Workload {
         Acquaintances setups = new Acquaintances(population, spec, eclipsed(overlay, streams));
         this.overlay = eclipsed(setups.withLinksToAnchors(overlay, streams), streams);
         this.economy = new SessionEconomy(population);
-        SessionOwners.Commands commands = (node, command, delayNanos) -> {
-            Input.Command input = command.toInput();
-            command(node, input, kernel.now() + delayNanos);
-        };
         this.owners = new SessionOwners(
-                spec,
-                population,
-                marks,
-                economy,
-                machines,
-                () -> SessionPopulation.EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(kernel.now()),
-                commands);
+                spec, population, marks, economy, machines, () -> World.clockMillis(kernel.now()), this::command);
         leaveNodes(choice, network);
-        MachineReach reach = new MachineReach(network, population);
+        this.reach = new MachineReach(network, population);
         this.job = task == null || machines == null
                 ? null
                 : new SimulatedJobs(spec, task, network, population, owners, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
         this.failures = new RentalFailures(network, population, absences);
-        V3Nodes disks = new V3Nodes(spec, spec.ledger(), population, nodes, setups);
-        this.whole = new WholePeers(population, spec, reach, failures, disks);
+        this.attacker = new NetworkAttacker(spec.wire(), 1, streams.stream("sessions.wire"));
+        SessionParticipants participants = new SessionParticipants(spec, population, nodes, setups, reach, absences);
+        World.Wiring wiring = new World.Wiring(
+                this.overlay,
+                World.Wiring.HEADER_BYTES,
+                nodesMayRestart,
+                spec.delivery() == SessionsSpec.Delivery.REPEATED,
+                spec.trace() == SessionsSpec.Traced.BYTES,
+                spec.wire().isNone() ? Eavesdropper.NOBODY : attacker);
+        World world = new World(participants, participants.rules(), wiring, participants.backups(spec.ledger()));
+        this.full = new FullNodes(network, world, new Events());
         this.ledgers = new SessionLedgers(
                 spec,
-                new FullNodeFacts(network, population, whole, reach, absences, this::isHonest),
-                disks,
-                this.overlay,
-                this::host,
+                new FullNodeFacts(network, population, reach, absences, this::isHonest),
+                participants,
+                full,
                 traffic);
         this.properties = new SessionProperties(spec, recovery, population, ledgers.checks(), this::isHonest);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
@@ -146,23 +142,7 @@ public final class SessionWorkload implements Workload {
             network.addLifecycle(machines);
             watch.listen(machines);
         }
-        this.attacker = new NetworkAttacker(spec.wire(), 1, streams.stream("sessions.wire"));
-        SimHostOptions defaults = SimHostOptions.DEFAULT;
-        MachineFactory peers = new SessionNodes(population, spec.protocol(), watch, whole);
-        this.host = new SimHost(
-                network,
-                "protocol",
-                ledgers.attach(watch, peers),
-                new SimHostOptions(
-                        defaults.limits(),
-                        HEADER_BYTES,
-                        0,
-                        EPOCH_NANOS,
-                        nodesMayRestart,
-                        spec.delivery() == SessionsSpec.Delivery.REPEATED,
-                        spec.trace() == SessionsSpec.Traced.BYTES),
-                new HostEvents(),
-                spec.wire().isNone() ? Eavesdropper.NOBODY : attacker);
+        ledgers.attach(watch);
         int[] consumers =
                 Arrays.stream(population.consumers()).filter(owners::own).toArray();
         this.starts = new SessionStarts(
@@ -183,7 +163,57 @@ public final class SessionWorkload implements Workload {
                 new DailySessions(spec, kernel, population, consumers, streams.stream("sessions.daily"), starts::begin);
     }
 
-    private final class HostEvents implements HostListener {
+    private final class Events implements WorldListener {
+        @Override
+        public Machine starts(int node, Machine machine) {
+            Machine watched = population.conduct(node) != null
+                    ? machine
+                    : new HonestNode(
+                            node, machine, full.peer(node).orElseThrow().sessions(), watch, spec.readsOldBlocks());
+            OnlineHours hours = population.members().hours(node);
+            return hours.equals(OnlineHours.ALWAYS)
+                    ? watched
+                    : new Laptop(watched, hours, kernel::now, isOn -> {
+                        reach.lid(node, isOn);
+                        watch.lid(node, isOn);
+                        full.connections().touch(node);
+                    });
+        }
+
+        @Override
+        public SessionObserver sessionsOf(int node) {
+            return watch.of(node);
+        }
+
+        @Override
+        public void declined(int provider, PeerId consumer, Decline reason) {
+            failures.declined(provider, consumer, reason);
+        }
+
+        @Override
+        public void deviated(int node) {
+            watch.acts().deviated(node);
+        }
+
+        @Override
+        public void taken(int node, Statement statement) {
+            ledgers.watch().received(node, statement);
+        }
+
+        @Override
+        public void changed(int node) {
+            ledgers.audit().changed(node, kernel.now());
+        }
+
+        @Override
+        public void restored(int node, OptionalLong backupNanos) {
+            ledgers.audit().restored(node, kernel.now());
+        }
+
+        @Override
+        public void connectionsChanged() {
+            ledgers.watch().changed();
+        }
 
         @Override
         public void onSent(int from, int to, Parcel payload) {
@@ -200,10 +230,6 @@ public final class SessionWorkload implements Workload {
                 }
             }
         }
-    }
-
-    private SimHost host() {
-        return host;
     }
 
     private boolean isHonest(int node) {
@@ -233,11 +259,6 @@ public final class SessionWorkload implements Workload {
         return population.address(peer);
     }
 
-    /** What the clocks of nodes show at a virtual time. */
-    public static long clockMillis(long timeNanos) {
-        return SessionPopulation.EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(timeNanos);
-    }
-
     /** Who a node is. */
     public PeerId peer(int node) {
         return population.peer(node);
@@ -245,7 +266,7 @@ public final class SessionWorkload implements Workload {
 
     /** The ledger of a node as it is now; empty while the node is down. */
     public Optional<PeerLedger> ledger(int node) {
-        return whole.money(node);
+        return ledgers.ofHonest(node);
     }
 
     /** What the nodes begin with. */
@@ -264,20 +285,19 @@ public final class SessionWorkload implements Workload {
         return EclipsedOverlay.of(overlay, victims, by);
     }
 
-    private void command(int node, Input.Command input, long timeNanos) {
-        host.command(node, input.name(), input.argument(), timeNanos);
+    private void command(int node, SessionCommand command, long delayNanos) {
+        full.command(node, command.toInput(), delayNanos);
     }
 
     @Override
     public void start() {
-        host.start();
+        full.start();
         starts.schedule();
         daily.start();
         if (job != null) {
             job.start();
         }
         owners.begin();
-        ledgers.start();
     }
 
     /** Ends with the job if there is one; else with the last timer, or at the duration of the run. */
@@ -328,7 +348,7 @@ public final class SessionWorkload implements Workload {
     private void end() {
         if (!ended) {
             ended = true;
-            ledgers.end();
+            ledgers.watch().end();
             // Where nothing is left to happen, what has not ended never will.
             watch.end(kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now());
         }

@@ -34,7 +34,8 @@ class ClubPlanTest {
                         List.of(),
                         new SessionProtocol(List.of(), 0, ChangedTransactions.NONE),
                         hardships,
-                        new ClubSpec.Ledger(0, 0, List.of())),
+                        new ClubSpec.Ledger(0, 0, List.of()),
+                        List.of()),
                 nodes,
                 new RandomStreams(seed));
     }

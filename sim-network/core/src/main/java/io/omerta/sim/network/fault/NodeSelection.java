@@ -88,7 +88,7 @@ public final class NodeSelection {
     }
 
     /** The next group of a partition: it holds none of the nodes of earlier groups, and is drawn from those that are left. */
-    BitSet group(NodeSelector selector, RandomStream stream, BitSet taken) {
+    public BitSet group(NodeSelector selector, RandomStream stream, BitSet taken) {
         if (selector instanceof NodeSelector.Fraction part) {
             return draw(part.of(nodes()), stream, taken);
         }

@@ -76,11 +76,14 @@ final class HostedNode implements Effects {
     /** Compacts the journal if it is long and has doubled since the last time: else each restart would cost all that went before. */
     void compact(UnaryOperator<List<byte[]>> compaction) {
         if (journalBytes > Math.max(COMPACTED_FROM_BYTES, 2 * compactedBytes)) {
-            List<byte[]> shorter = compaction.apply(journal());
-            loseJournal();
-            shorter.forEach(entry -> keep(new Parcel.Bytes(entry)));
+            replaceJournal(compaction.apply(journal()));
             compactedBytes = journalBytes;
         }
+    }
+
+    void replaceJournal(List<byte[]> entries) {
+        loseJournal();
+        entries.forEach(entry -> keep(new Parcel.Bytes(entry)));
     }
 
     void start(Machine fresh) {
@@ -174,7 +177,7 @@ final class HostedNode implements Effects {
         while (waiting.peek() instanceof Waiting.Message message) {
             waiting.remove();
             waitingMessages--;
-            host.transmit(self, message.to(), message.bytes());
+            host.dispatch(self, message.to(), message.bytes());
         }
     }
 
@@ -209,7 +212,7 @@ final class HostedNode implements Effects {
         } else if (!host.isPeer(to)) {
             host.reject(self, Rejection.UNKNOWN_PEER);
         } else if (host.journalIsDurableAtOnce() || waiting.isEmpty()) {
-            host.transmit(self, to, payload);
+            host.dispatch(self, to, payload);
         } else if (waitingMessages == limits.maxWaitingMessages()) {
             host.reject(self, Rejection.TOO_MANY_WAITING);
         } else {

@@ -41,6 +41,8 @@ public final class SimHost {
     /** Null if messages are sent once. */
     private final @Nullable Repetition repetition;
 
+    private Route route = this::transmit;
+
     private final int messageKind;
     private final int startKind;
     private final int timerKind;
@@ -85,6 +87,21 @@ public final class SimHost {
         emittedType = kernel.eventType(kind + ": emitted", (node, source, event, detail, c, body) -> {});
         repetition = options.repeatsMessages() ? new Repetition(network, kind, this::transmit) : null;
         network.addLifecycle(new Lifecycle());
+    }
+
+    /** Decides what becomes of a message that a machine sends. */
+    public interface Route {
+        /** May {@link SimHost#transmit} it, now or later. */
+        void send(int from, int to, Parcel payload);
+    }
+
+    /** Without a route, every message is transmitted at once. */
+    public void route(Route other) {
+        route = other;
+    }
+
+    void dispatch(int from, int to, Parcel payload) {
+        route.send(from, to, payload);
     }
 
     private void startAt(int node) {
@@ -193,13 +210,19 @@ public final class SimHost {
         return at(node).journal();
     }
 
+    /** Puts other entries in the place of the journal of a node that is down. */
+    public void replaceJournal(int node, List<byte[]> entries) {
+        at(node).replaceJournal(entries);
+    }
+
     /** How often something was refused for this reason, at all nodes. */
     public long rejections(Rejection rejection) {
         return rejections[rejection.ordinal()];
     }
 
+    /** Hands a message to the network. */
     @SuppressWarnings("ReferenceEquality") // a shared marker
-    void transmit(int from, int to, Parcel payload) {
+    public void transmit(int from, int to, Parcel payload) {
         listener.onSent(from, to, payload);
         send(from, to, payload);
         if (eavesdropper != Eavesdropper.NOBODY) {

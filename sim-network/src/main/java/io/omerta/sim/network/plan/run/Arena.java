@@ -1,22 +1,22 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
-import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.v3.Founding;
-import io.omerta.protocol.peer.v3.LedgerSetup;
-import io.omerta.protocol.session.SessionLimits;
-import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
@@ -26,39 +26,40 @@ import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Roster;
+import io.omerta.sim.network.session.SessionListener;
+import io.omerta.sim.network.world.FullNodes;
+import io.omerta.sim.network.world.StatementWords;
+import io.omerta.sim.network.world.WorldListener;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The honest nodes of one run with their disks and backups, as the attacker can reach them. */
+/** The honest nodes of one run, as the attacker can reach them. */
 final class Arena {
     private static final int STATEMENTS_PER_MESSAGE = 256;
 
     /** Well below the longest message, so that a node judges each statement. */
     private static final int MESSAGE_BYTES = MessageCodec.MESSAGE_BYTES_MAX / 2;
-
-    /** What a node keeps across a restart. */
-    record Disk(HeapStore store, List<byte[]> journal) {}
 
     final Challenge challenge;
     final EventKernel kernel;
@@ -71,38 +72,29 @@ final class Arena {
     final Roster roster;
     final Reader reader;
     final FullNodes full;
-    final V3Links links;
+    final List<TransactionSpec> transactions;
+    final AttackerSessions sessions;
+    final Hires hires;
     final V3Watch watch;
     final V3Attacker attacker;
     final V3Floods floods;
     final V3Stewardship stewardship;
 
-    private final Network network;
-    private final Founding founding;
-    private final Map<Integer, Peer> peers = new TreeMap<>();
-
-    /** Each node's store, and the part of its journal that is older than the host's. */
-    private final Disk[] disks;
+    /** Null unless somebody watches. */
+    @Nullable
+    SessionListener listener;
 
     Arena(Challenge challenge, Network network) {
         this.challenge = challenge;
         this.kernel = network.kernel();
         this.members = new Members(challenge);
         this.answers = new Answers(members);
-        this.network = network;
         this.roster = challenge.roster();
         this.reader = readerOf("this network");
-        this.founding = Founding.of(
-                reader,
-                members.identity(members.peer(roster.steward())),
-                members.peers(challenge.listed()),
-                members.peers(roster.witnesses()),
-                members.grantsMicros.entrySet().stream()
-                        .filter(grant -> grant.getValue() > 0)
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum, TreeMap::new)));
-        this.disks = Stream.generate(this::firstDisk).limit(nodes()).toArray(Disk[]::new);
-        this.full = new FullNodes(this, network, this::honest);
-        this.links = new V3Links(full, network);
+        this.transactions = challenge.protocol().with(challenge.planted());
+        this.full = new FullNodes(network, new PlanParticipants(this).world(), new Events());
+        this.sessions = new AttackerSessions(this);
+        this.hires = new Hires(this);
         this.watch = new V3Watch(this);
         this.attacker = new V3Attacker(this);
         this.floods = new V3Floods(this);
@@ -124,11 +116,6 @@ final class Arena {
                 new io.omerta.protocol.v3.statement.Network(members.hash(new Text(name)), locks, terms),
                 members.hasher,
                 members.verifier);
-    }
-
-    void start() {
-        full.start();
-        links.start();
     }
 
     int nodes() {
@@ -159,7 +146,7 @@ final class Arena {
 
     /** To be read only. */
     LedgerNode ledger(int node) {
-        return peer(node).ledger().node();
+        return full.ledger(node);
     }
 
     /** Whether a node's {@code status} would offer {@code --force}. */
@@ -181,81 +168,20 @@ final class Arena {
     }
 
     private Peer peer(int node) {
-        return Objects.requireNonNull(peers.get(node));
-    }
-
-    private Machine honest(int node) {
-        Disk disk = disks[node];
-        Peer peer = full.peer(node, setup(node, disk.store()), SessionLimits.OF_NODE, new MoneyObserver() {
-            public void declined(PeerId consumer, Decline reason) {
-                declines.put(node, reason);
-            }
-        });
-        peers.put(node, peer);
-        return (nowNanos, input, effects) -> {
-            if (input instanceof Input.Start) {
-                step(node, nowNanos, new Input.Start(journal(node)), effects);
-            } else {
-                step(node, nowNanos, input, effects);
-            }
-        };
-    }
-
-    private void step(int node, long nowNanos, Input input, Effects effects) {
-        peer(node).on(nowNanos, input, links.of(node, effects));
-        if (watch.read(node)) {
-            History history = history(node);
-            Audit.of(history.ledger(), history.terms());
-            Audit.of(history.firm(), history.terms());
-            attacker.answerAsWitnesses(node);
-            stewardship.changed();
-        }
-    }
-
-    /** A young node's allowance is an hour at the rate of its setup. Its VM has a price of its own. */
-    private LedgerSetup setup(int node, HeapStore store) {
-        SortedMap<PeerId, Long> trusted = new TreeMap<>();
-        members.peers(challenge.honest())
-                .forEach(peer -> trusted.put(peer, challenge.world().trustMicros()));
-        challenge
-                .means()
-                .accounts()
-                .forEach(account -> trusted.put(members.peer(account.name()), account.trustMicros()));
-        trusted.remove(members.peer(node));
-        trusted.values().removeIf(micros -> micros == 0);
-        return LedgerSetup.of(founding, store, challenge.world().allowanceMicros())
-                .withIntroduced(trusted)
-                .withMemberTrustMicros(memberTrustMicros())
-                .withObserver(watch.observer(node));
+        return full.peer(node).orElseThrow();
     }
 
     long memberTrustMicros() {
         return priceMicros((long) roster.memberHours() * MoneyTerms.HOUR);
     }
 
-    // ---- Backups
-
-    /** A disk as it was when the run began. */
-    Disk firstDisk() {
-        return new Disk(founding.newStore(), List.of());
+    /** Acts as the owner of an honest node. */
+    void trigger(int node, SessionKey key, String trigger, Value... arguments) {
+        trigger(node, new SessionCommand.Trigger(key, trigger, List.of(arguments)));
     }
 
-    Disk backup(int node) {
-        return new Disk(disks[node].store().copy(), journal(node));
-    }
-
-    /** The node must be online. */
-    void restore(int node, Disk backup) {
-        network.control().crash(node, true);
-        disks[node] = new Disk(backup.store().copy(), backup.journal());
-        LedgerSetup.markRestored(disks[node].store());
-        watch.restored(node, new Archive(backup.store().copy(), reader));
-        network.control().restart(node);
-    }
-
-    private List<byte[]> journal(int node) {
-        return Stream.concat(disks[node].journal().stream(), full.journal(node).stream())
-                .toList();
+    void trigger(int node, SessionCommand.Trigger trigger) {
+        full.command(node, trigger.toInput(), 0);
     }
 
     // ---- The attacker's reach
@@ -277,11 +203,11 @@ final class Arena {
             Supplier<List<Statement>> statements,
             Function<Statement, ByteString> encoding) {
         int from = isListed && !roster.admitted().isEmpty() ? nodes() + 1 : nodes();
-        full.at(node, (nowNanos, input, effects) -> {
+        full.at(node, inputs -> {
             Iterator<Statement> rest = statements.get().iterator();
             while (rest.hasNext()) {
                 Parcel frame = Frame.telling(members.peer(from), nextMessage(rest, encoding));
-                step(node, nowNanos, new Input.MessageReceived(from, frame), effects);
+                inputs.accept(new Input.MessageReceived(from, frame));
             }
         });
     }
@@ -306,7 +232,7 @@ final class Arena {
 
     /** Why a lock does not count in a node's ledger. */
     String obstacle(int node, MoneyLock lock) {
-        return "it is " + V3Outcomes.state(history(node), lock.id()) + " there";
+        return "it is " + StatementWords.standing(history(node), lock.id()) + " there";
     }
 
     /** Ends the run if an honest node's ledger is unsound. */
@@ -316,6 +242,65 @@ final class Arena {
         }
         for (int node = 0; node < nodes(); node++) {
             Audit.recompute(history(node), new HeapStore());
+        }
+    }
+
+    private final class Events implements WorldListener {
+        @Override
+        public SessionObserver sessionsOf(int node) {
+            return new SessionObserver() {
+                @Override
+                public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
+                    sessions.observe(session, outcome.next());
+                    hires.observe(node, session, outcome.next());
+                    if (listener != null) {
+                        listener.stepped(kernel.now(), node, session, input, outcome);
+                    }
+                }
+
+                @Override
+                public void refused(SessionRefusal reason, String detail) {}
+            };
+        }
+
+        @Override
+        public void declined(int provider, PeerId consumer, Decline reason) {
+            declines.put(provider, reason);
+        }
+
+        @Override
+        public boolean matters(Statement statement) {
+            return !floods.ids().contains(statement.id());
+        }
+
+        @Override
+        public void taken(int node, Statement statement) {
+            watch.taken(node, statement);
+        }
+
+        @Override
+        public void changed(int node) {
+            watch.read(node);
+            History history = history(node);
+            Audit.of(history.ledger(), history.terms());
+            Audit.of(history.firm(), history.terms());
+            attacker.answerAsWitnesses(node);
+            stewardship.changed();
+        }
+
+        @Override
+        public void paid(int node, PeerId payee, long micros, Hash payment) {
+            watch.paid(node, payee, micros, payment);
+        }
+
+        @Override
+        public void refused(int node, String why) {
+            watch.refused(node, why);
+        }
+
+        @Override
+        public void restored(int node, OptionalLong backupNanos) {
+            watch.restored(node);
         }
     }
 }

@@ -50,7 +50,6 @@ final class AttackerSessions {
     /** One of the attacker's identities and its honest partner in a session. */
     private record Channel(Hash session, PeerId own, PeerId other, String otherRole) {}
 
-    private final FullNodes full;
     private final Arena arena;
     private final Members members;
     private final Map<Hash, Rental> rentals = new LinkedHashMap<>();
@@ -66,9 +65,8 @@ final class AttackerSessions {
     private final Map<Hosting, Channel> consumers = new LinkedHashMap<>();
     private long sequence;
 
-    AttackerSessions(FullNodes full) {
-        this.full = full;
-        this.arena = full.arena;
+    AttackerSessions(Arena arena) {
+        this.arena = arena;
         this.members = arena.members;
     }
 
@@ -83,7 +81,7 @@ final class AttackerSessions {
     /** The fields are in the order of the message's declaration. */
     private void send(Channel channel, ShippedTransactions transaction, String name, Value... fields) {
         MessageModel message =
-                Objects.requireNonNull(transaction.among(full.transactions).message(name), name);
+                Objects.requireNonNull(transaction.among(arena.transactions).message(name), name);
         Signer signer = members.identity(channel.own()).signer();
         StructShape shape = message.body().shape();
         List<Value> values = new ArrayList<>(List.of(fields));
@@ -99,7 +97,7 @@ final class AttackerSessions {
                         new MachineEffect.Send(channel.other(), message, Struct.of(shape, values)),
                         channel.otherRole(),
                         ++sequence);
-        full.send(arena.nodes(), members.node(channel.other()), Frame.ofSession(envelope));
+        arena.full.sendFromOutside(members.node(channel.other()), Frame.ofSession(envelope));
     }
 
     void request(Rental rental, MoneyLock draft) {
@@ -140,7 +138,7 @@ final class AttackerSessions {
         ByteString salt = salt();
         Hash session = SessionId.of(members.peer(hosting.consumer), salt, members.hasher);
         hostings.put(session, hosting);
-        full.trigger(
+        arena.trigger(
                 hosting.consumer,
                 new SessionKey(MONEY_LOCK.id(), session, "Consumer"),
                 "lock",
@@ -171,7 +169,7 @@ final class AttackerSessions {
                 && state.equals("METERED")
                 && !arena.challenge.world().meters().isEmpty()
                 && started.add(key.session())) {
-            full.trigger(
+            arena.trigger(
                     hosting.consumer,
                     key,
                     "leave",
@@ -217,7 +215,7 @@ final class AttackerSessions {
 
     /** The honest owner tells a renewal of the rental so far, as a live node does. */
     private void carryOver(Channel renewed, Hash next) {
-        full.trigger(
+        arena.trigger(
                 members.node(renewed.other()),
                 Objects.requireNonNull(meterings.get(renewed.session())).continuedBy(next));
     }
@@ -233,12 +231,12 @@ final class AttackerSessions {
 
         @Override
         public void start() {
-            full.trigger(rental.provider, key, "ready", members.peer(rental.provider), TUNNEL_KEY, ENDPOINT);
+            arena.trigger(rental.provider, key, "ready", members.peer(rental.provider), TUNNEL_KEY, ENDPOINT);
         }
 
         @Override
         public void turnAway() {
-            full.trigger(rental.provider, key, "stop", new Value.EnumMember("NO_MACHINE"));
+            arena.trigger(rental.provider, key, "stop", new Value.EnumMember("NO_MACHINE"));
         }
 
         @Override
@@ -257,8 +255,9 @@ final class AttackerSessions {
                 Objects.requireNonNull(rentals.get(back.session()))
                         .offered(members.hash(offer), Structs.field(offer, "begins"), Structs.number(offer, "ahead"));
             }
-            default -> Optional.ofNullable(hostings.get(back.session()))
-                    .ifPresent(hosting -> provide(hosting, back, envelope.message(), body));
+            default ->
+                Optional.ofNullable(hostings.get(back.session()))
+                        .ifPresent(hosting -> provide(hosting, back, envelope.message(), body));
         }
     }
 
@@ -329,7 +328,7 @@ final class AttackerSessions {
     }
 
     private StructShape shape(String name) {
-        return MONEY_LOCK.among(full.transactions).model().structs().stream()
+        return MONEY_LOCK.among(arena.transactions).model().structs().stream()
                 .filter(struct -> struct.name().equals(name))
                 .findFirst()
                 .orElseThrow()

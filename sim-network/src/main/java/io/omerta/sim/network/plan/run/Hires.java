@@ -40,12 +40,12 @@ final class Hires {
         }
     }
 
-    private final FullNodes full;
+    private final Arena arena;
     private final Map<Hash, Hire> hires = new LinkedHashMap<>();
     private final Set<Hash> started = new TreeSet<>();
 
-    Hires(FullNodes full) {
-        this.full = full;
+    Hires(Arena arena) {
+        this.arena = arena;
     }
 
     Collection<Hire> all() {
@@ -57,13 +57,12 @@ final class Hires {
     }
 
     Hire begin(int consumer, int provider, long seconds) {
-        Arena arena = full.arena;
         ByteString salt = ByteString.of(
                 arena.members.hash(new Text("hire " + hires.size())).toByteArray());
         Hash session = SessionId.of(arena.members.peer(consumer), salt, arena.members.hasher);
         Hire hire = new Hire(consumer, provider);
         hires.put(session, hire);
-        full.trigger(
+        arena.trigger(
                 consumer,
                 new SessionKey(ShippedTransactions.MONEY_LOCK.id(), session, "Consumer"),
                 "lock",
@@ -86,18 +85,18 @@ final class Hires {
             if (machine.variable("reason") instanceof Text reason) {
                 hire.refusal = reason.text();
             } else if (machine.variable("lock") instanceof Struct lock) {
-                hire.lock = full.arena.members.reader.lock(lock);
+                hire.lock = arena.members.reader.lock(lock);
             }
         } else if (node == hire.provider && key.transaction().equals(ShippedTransactions.METERING.id())) {
             if (machine.variable("total") instanceof Value.Int total) {
                 hire.owedMicros = Math.max(hire.owedMicros, total.value());
             }
             if (machine.state().name().equals("STARTING") && started.add(key.session())) {
-                full.trigger(
+                arena.trigger(
                         node,
                         key,
                         "ready",
-                        full.arena.members.peer(node),
+                        arena.members.peer(node),
                         AttackerSessions.TUNNEL_KEY,
                         AttackerSessions.ENDPOINT);
             }

@@ -19,12 +19,14 @@ import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.world.Mishap;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -40,7 +42,6 @@ final class LedgerMoves {
     private final V3Attacker attacker;
     private final V3Outcomes report;
     private final Map<String, Signed> entries = new LinkedHashMap<>();
-    private final Map<Move, Arena.Disk> backups = new LinkedHashMap<>();
     private long admittedInOfficeMicros;
 
     LedgerMoves(PlanRun run) {
@@ -67,7 +68,7 @@ final class LedgerMoves {
     void scheduleBackups() {
         for (Move move : run.plan.moves()) {
             if (move.kind() == MoveKind.RESTORE && move.number("backup") > 0) {
-                arena.after(move.number("backup"), "backup", () -> backups.put(move, arena.backup(node(move, "node"))));
+                arena.full.suffer(new Mishap.Backup(nanos(move, "backup"), node(move, "node")));
             }
         }
     }
@@ -119,7 +120,7 @@ final class LedgerMoves {
                         move);
             case FLOOD -> flood(move);
             case DELAY -> {
-                arena.links.delay(move.number("lag"));
+                arena.full.suffer(new Mishap.Lag(arena.kernel.now(), nanos(move, "lag")));
                 yield done("gossip takes " + Units.duration(move.number("lag")));
             }
             case SPLIT -> {
@@ -128,7 +129,7 @@ final class LedgerMoves {
                 if (side.isEmpty() || side.cardinality() == arena.nodes()) {
                     yield failed("all honest nodes are on one side");
                 }
-                arena.links.split(side, move.number("for"));
+                arena.full.suffer(new Mishap.Split(arena.kernel.now(), arena.kernel.now() + nanos(move, "for"), side));
                 yield done("the sides are apart for " + Units.duration(move.number("for")));
             }
             case RESTORE -> whileOnline(node(move, "node"), () -> restore(move));
@@ -138,7 +139,7 @@ final class LedgerMoves {
             case SPEND, INVOICE -> whileOnline(node(move, "by"), () -> spend(move));
             case HIRE ->
                 whileOnline(node(move, "by"), () -> {
-                    Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
+                    Hires.Hire hire = arena.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
                     run.timeline.watch(() -> hire.lock == null ? "" : run.stateOf(hire.lock));
                     return () -> report.ofHire(hire, run.finalAudit());
                 });
@@ -155,6 +156,10 @@ final class LedgerMoves {
 
     private int node(Move move, String field) {
         return members.node(peer(move, field));
+    }
+
+    private static long nanos(Move move, String field) {
+        return TimeUnit.SECONDS.toNanos(move.number(field));
     }
 
     private Author author(Move move) {
@@ -312,7 +317,7 @@ final class LedgerMoves {
         run.rentals.values().stream()
                 .filter(rental -> rental.provider == node)
                 .forEach(rental -> rental.end("the provider lost its disk"));
-        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk));
+        arena.full.suffer(new Mishap.Restore(arena.kernel.now(), node, nanos(move, "backup")));
         return done("it starts again from its state at " + Units.duration(move.number("backup")));
     }
 
@@ -322,7 +327,7 @@ final class LedgerMoves {
                 ? members.hash(
                         ValueList.of(order.payee, new Value.Int(order.micros), new Value.Int(move.number("number"))))
                 : null;
-        arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros, request).toInput());
+        arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros, request).toInput(), 0);
         run.timeline.watch(() -> order.id == null ? "" : report.stateNow("honest payment", order.id));
         return () -> report.ofSpent(order);
     }

@@ -4,7 +4,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.world.Ruling;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

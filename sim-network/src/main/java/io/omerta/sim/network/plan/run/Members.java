@@ -16,6 +16,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 /** The identities of one run by name, and their first money. */
 final class Members {
     /** What clocks show when the run begins. */
-    static final long EPOCH_SECONDS = 1_700_000_000;
+    static final long EPOCH_SECONDS = World.EPOCH_MILLIS / 1000;
 
     /** The untrusted neighbour through which the attacker gossips. No plan can use this name. */
     static final String GATEWAY = "(gateway)";
@@ -96,6 +97,11 @@ final class Members {
     /** The number of an honest node; -1 for the attacker's identities. */
     int node(PeerId peer) {
         return honest.indexOf(peer);
+    }
+
+    /** Where a peer is reached. All identities of the attacker share the gateway's address. */
+    int address(PeerId peer) {
+        return node(peer) < 0 ? honest.size() : node(peer);
     }
 
     NodeIdentity identity(PeerId peer) {

@@ -8,7 +8,8 @@ import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.world.Ruling;
+import io.omerta.sim.network.world.World;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
     private static final String STATEMENT =
             "no money is created, honest ledgers agree with each other and the plain sums, no firm payment is lost, and no honest node loses more than its bound";
 
-    private final FullNodes nodes;
+    private final Arena arena;
     private final Challenge challenge;
     private final PlanRun run;
     private final List<Notice> notices;
@@ -42,8 +42,8 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
     private @Nullable String doubt;
 
     PlanModel(PlanRun run, List<Notice> notices) {
-        this.nodes = run.arena.full;
-        this.challenge = nodes.arena.challenge;
+        this.arena = run.arena;
+        this.challenge = arena.challenge;
         this.run = run;
         this.notices = List.copyOf(notices);
     }
@@ -175,7 +175,7 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
         }
         all.addAll(missedMoves());
         Optional.ofNullable(run.ruling())
-                .flatMap(ruling -> ruling.waitsInWords(nodes.arena.members::name))
+                .flatMap(ruling -> ruling.waitsInWords(arena.members::name))
                 .ifPresent(waits -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "waiting", waits)));
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed()
@@ -218,12 +218,12 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
 
     @Override
     public List<TransactionSpec> transactions() {
-        return nodes.transactions;
+        return arena.transactions;
     }
 
     @Override
     public void listen(SessionListener listener) {
-        nodes.listen(listener);
+        arena.listener = listener;
     }
 
     @Override
@@ -232,28 +232,22 @@ final class PlanModel implements ReplicationModel, WatchedPlan {
     }
 
     @Override
-    public int nodes() {
-        return nodes.arena.nodes();
-    }
-
-    @Override
     public OptionalLong lossNanos() {
-        LedgerSteps steps = nodes.arena.watch.steps;
-        return steps == null ? OptionalLong.empty() : steps.lossNanos();
+        return arena.full.lossNanos();
     }
 
     @Override
     public PeerId peer(int node) {
-        return nodes.arena.members.peer(node);
+        return arena.members.peer(node);
     }
 
     @Override
     public OptionalInt address(PeerId peer) {
-        return OptionalInt.of(nodes.address(peer));
+        return OptionalInt.of(arena.members.address(peer));
     }
 
     @Override
     public long clockMillis(long timeNanos) {
-        return 1000 * Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toMillis(timeNanos);
+        return World.clockMillis(timeNanos);
     }
 }

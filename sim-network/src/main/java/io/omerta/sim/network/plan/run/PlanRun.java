@@ -15,7 +15,9 @@ import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.world.Mishap;
+import io.omerta.sim.network.world.Ruling;
+import io.omerta.sim.network.world.WatchedLedgers;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,7 @@ final class PlanRun {
     /** By the number of the move. Most outcomes are known only at the end. */
     private final Map<Integer, Supplier<MoveOutcome>> outcomes = new TreeMap<>();
 
+    private WatchedLedgers.@Nullable Listener spectator;
     private @Nullable V3Audit audit;
     private @Nullable PlanResult result;
 
@@ -75,7 +79,18 @@ final class PlanRun {
     }
 
     void listen(WatchedPlan.Listener listener) {
-        arena.watch.steps = new LedgerSteps(arena, new StatementWords(members, ledgerMoves::nameOf), listener);
+        spectator = listener;
+        arena.full.watch(members::name, ledgerMoves::nameOf, members.peers(arena.challenge.listed()), listener);
+    }
+
+    private void show(int index, Move move) {
+        if (spectator != null) {
+            long now = arena.kernel.now();
+            long seconds = move.kind() == MoveKind.SPLIT ? move.number("for") : 0;
+            String title = "move " + (index + 1) + ": " + move.kind().word()
+                    + (move.values().get("name") instanceof String name ? " " + name : "");
+            spectator.moved(arena.nodes(), now, now + TimeUnit.SECONDS.toNanos(seconds), title, move.toYaml());
+        }
     }
 
     /** Null before the audit. */
@@ -97,7 +112,7 @@ final class PlanRun {
     /** Schedules the moves and the audit, which stops the kernel. A move waits for the locks that it names. */
     void start() {
         ledgerMoves.scheduleBackups();
-        arena.start();
+        arena.full.start();
         if (arena.challenge.world().interruptsRentals()) {
             for (Challenge.Offline period : arena.challenge.world().offline()) {
                 arena.after(
@@ -136,12 +151,12 @@ final class PlanRun {
             arena.after(at, move.kind().word(), () -> {
                 arena.requireInvariants();
                 timeline.begin(number);
-                Optional.ofNullable(arena.watch.steps).ifPresent(steps -> steps.moved(number, move));
+                show(number, move);
                 outcomes.put(number, make(move));
             });
         }
         // Equal ledgers need delivery in the end.
-        arena.after(end + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
+        arena.full.suffer(new Mishap.Lag(TimeUnit.SECONDS.toNanos(end + MoneyTerms.HOUR), 0));
         arena.after(end + 2 * MoneyTerms.HOUR, "owners read status", arena.stewardship::followAppointment);
         arena.after(end + 3 * MoneyTerms.HOUR, "owners agree", arena.stewardship::agreeOnSteward);
         arena.after(end + arena.challenge.world().graceSeconds() + SETTLING_SECONDS, "audit", this::finish);
@@ -239,7 +254,7 @@ final class PlanRun {
             }
             arena.declines.remove(rental.provider);
             ledgerMoves.introduce(rental, move);
-            arena.full.attacker.request(rental, draft.lock());
+            arena.sessions.request(rental, draft.lock());
         }
         rentals.put(move.text("name"), rental);
         arena.after(REPLY_SECONDS, "offer", () -> {
@@ -249,7 +264,7 @@ final class PlanRun {
             if (rental.offer() == null) {
                 rental.end("the provider does not answer");
             } else {
-                arena.full.attacker.rent(rental);
+                arena.sessions.rent(rental);
             }
         });
         timeline.watch(rental::state);
@@ -317,7 +332,7 @@ final class PlanRun {
             return failed("the consumer will be offline before the session ends");
         }
         hostings.add(hosting);
-        arena.full.attacker.host(hosting);
+        arena.sessions.host(hosting);
         timeline.watch(
                 () -> hosting.lock() == null ? "" : hosting.isOver() ? "the session is over" : "the session is open");
         timeline.watch(

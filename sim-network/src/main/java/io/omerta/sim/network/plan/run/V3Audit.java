@@ -19,11 +19,11 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.PlanResult.Loss;
 import io.omerta.sim.network.plan.Units;
-import io.omerta.sim.network.session.history.Dossier;
-import io.omerta.sim.network.session.history.FirmPayment;
 import io.omerta.sim.network.session.history.HistoryAudit;
 import io.omerta.sim.network.session.history.PlainSums;
-import io.omerta.sim.network.session.history.Ruling;
+import io.omerta.sim.network.world.Dossier;
+import io.omerta.sim.network.world.FirmPayment;
+import io.omerta.sim.network.world.Ruling;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -61,7 +61,7 @@ final class V3Audit {
         this.arena = arena;
         BitSet staying = new BitSet();
         arena.staying().forEach(staying::set);
-        this.ruling = arena.watch.dossier.judge(arena.history(Math.max(0, staying.nextSetBit(0))), staying);
+        this.ruling = arena.full.dossier().judge(arena.history(Math.max(0, staying.nextSetBit(0))), staying);
         this.claims = new LostClaims(arena, ruling);
         this.rentals =
                 rentals.stream().filter(rental -> rental.servedSeconds() > 0).toList();
@@ -263,7 +263,7 @@ final class V3Audit {
                 add(order.micros - paidMicros(id), text, claims.ofHonest(order.payer, id, order.micros, signed));
             }
         }
-        for (Hires.Hire hire : arena.full.hires.all()) {
+        for (Hires.Hire hire : arena.hires.all()) {
             MoneyLock lock = hire.lock;
             if (lock != null && hire.provider == node) {
                 add(

@@ -1,16 +1,13 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.v3.ledger.Fact;
-import io.omerta.protocol.v3.ledger.Fact.Candidate;
-import io.omerta.protocol.v3.ledger.Fact.Entry;
-import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.world.StatementWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +21,6 @@ import java.util.stream.LongStream;
 
 /** Tells the attacker what the ledgers have made of its moves. Cassettes hash these texts. */
 final class V3Outcomes {
-    static final String MISSING = "missing";
 
     private final Arena arena;
     private final SortedSet<String> features = new TreeSet<>();
@@ -36,26 +32,6 @@ final class V3Outcomes {
     /** The states that the outcomes so far have met. */
     SortedSet<String> features() {
         return new TreeSet<>(features);
-    }
-
-    /** Of a statement in one history, such as "firm". */
-    static String state(History history, Hash id) {
-        Fact fact = history.fact(id);
-        if (fact == null) {
-            return MISSING;
-        }
-        if (fact instanceof Entry) {
-            if (!history.ledger().isOnChain(id)) {
-                return "off the winning chain";
-            }
-            return history.firm().counts(id) ? "firm" : history.ledger().counts(id) ? "counted" : "waiting for money";
-        }
-        if (fact instanceof Candidate outcome) {
-            return outcome.equals(history.slots().decided(outcome.slot()))
-                    ? "decided"
-                    : outcome.equals(history.slots().winner(outcome.slot())) ? "winning" : "beaten by a rival";
-        }
-        return "held";
     }
 
     /** Such as "firm at node_0, node_1; counted at node_2". */
@@ -89,7 +65,7 @@ final class V3Outcomes {
                 arena.watch.entry(id).filter(entry -> !entry.firm.isEmpty()).isPresent();
         features.add(noun
                 + IntStream.range(0, arena.nodes())
-                        .mapToObj(node -> state(arena.history(node), id))
+                        .mapToObj(node -> StatementWords.standing(arena.history(node), id))
                         .distinct()
                         .sorted()
                         .toList()
@@ -98,7 +74,7 @@ final class V3Outcomes {
     }
 
     String stateNow(String noun, Hash id) {
-        return "the " + noun + " is " + byNode(node -> state(arena.history(node), id));
+        return "the " + noun + " is " + byNode(node -> StatementWords.standing(arena.history(node), id));
     }
 
     MoveOutcome ofRental(Rental rental, V3Audit audit) {

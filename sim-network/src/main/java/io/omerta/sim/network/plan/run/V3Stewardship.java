@@ -80,7 +80,8 @@ final class V3Stewardship {
         List<PeerId> witnesses = new ArrayList<>(arena.history(node).members().witnesses());
         if (witnesses.getFirst().equals(members.peer(node))
                 && witnesses.removeAll(arena.ledger(node).office().silentWitnesses(1000 * arena.clockSeconds()))) {
-            order(node, new MemberCommand.SetWitnesses(witnesses, List.of(), true));
+            // No owner has ordered this, so it is no cause that the judge accepts.
+            arena.full.command(node, new MemberCommand.SetWitnesses(witnesses, List.of(), true).toInput(), 0);
         }
     }
 
@@ -107,7 +108,7 @@ final class V3Stewardship {
     void proposedInOffice(PeerId successor, boolean isForced) {
         wishedStewards.add(successor);
         if (isForced) {
-            arena.watch.dossier.forcedInOffice();
+            arena.full.dossier().forcedInOffice();
         }
     }
 
@@ -182,22 +183,19 @@ final class V3Stewardship {
         } else if (changing.contains(steward)) {
             return PlanRun.failed("the steward cannot be removed; appoint another first");
         }
-        order(node, isListed ? new MemberCommand.Admit(changing, false) : new MemberCommand.Remove(changing));
+        arena.full.order(
+                node, isListed ? new MemberCommand.Admit(changing, false) : new MemberCommand.Remove(changing));
         return PlanRun.done("the steward's owner " + (isListed ? "admits " : "removes ")
                 + String.join(", ", changing.stream().map(members::name).toList()));
     }
 
     private boolean forces(int node, boolean wouldForce) {
-        boolean forces = wouldForce && arena.needsForce(node);
-        if (forces) {
-            arena.watch.dossier.forcedInOffice();
-        }
-        return forces;
+        return wouldForce && arena.needsForce(node);
     }
 
     private void askForAppointment(int node, boolean isForced) {
-        order(node, new MemberCommand.Appoint("key " + ++appointments, isForced));
-        arena.full.at(node, (nowNanos, input, effects) -> {
+        arena.full.order(node, new MemberCommand.Appoint("key " + ++appointments, isForced));
+        arena.full.at(node, inputs -> {
             agreed = arena.membership(node).choice();
             followAppointment();
         });
@@ -210,7 +208,7 @@ final class V3Stewardship {
         for (int node = 0; choice != null && term != null && node < arena.nodes(); node++) {
             if (arena.history(node).follows().own().stream()
                     .noneMatch(follow -> follow.term().equals(term))) {
-                order(node, new MemberCommand.Follow(choice));
+                arena.full.order(node, new MemberCommand.Follow(choice));
             }
         }
     }
@@ -245,8 +243,8 @@ final class V3Stewardship {
     }
 
     private void takeInvite(int node, int inviter) {
-        long chosenMillis = arena.ledger(node).office().nextChoiceMillis(1000 * arena.clockSeconds());
-        order(
+        long chosenMillis = arena.full.nextChoiceMillis(node);
+        arena.full.order(
                 node,
                 new MemberCommand.Follow(
                         requireNonNull(arena.membership(inviter).choice()).at(chosenMillis)));
@@ -313,11 +311,7 @@ final class V3Stewardship {
 
     private void orderOnce(Wish wanted, int node, MemberCommand command, Optional<String> refusal) {
         if (refusal.isEmpty() && wanted.ordered.add(command)) {
-            order(node, command);
+            arena.full.order(node, command);
         }
-    }
-
-    private void order(int node, MemberCommand command) {
-        arena.full.command(node, command.toInput());
     }
 }

@@ -1,7 +1,5 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.peer.v3.V3Observer;
-import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
@@ -9,10 +7,8 @@ import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.network.session.history.Dossier;
-import io.omerta.sim.network.session.history.FirmPayment;
+import io.omerta.sim.network.world.FirmPayment;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,60 +73,33 @@ final class V3Watch {
 
     private record Arrival(int node, Hash lock) {}
 
-    final Dossier dossier;
-
-    /** Null unless somebody watches. */
-    @Nullable
-    LedgerSteps steps;
-
     private final Arena arena;
     private final Map<Hash, Watched> entries = new LinkedHashMap<>();
     private final List<Spent> spent = new ArrayList<>();
     private final Map<Arrival, Long> closingSeconds = new LinkedHashMap<>();
     private final List<Restore> restores = new ArrayList<>();
     private final Map<Hash, Fact> orders = new LinkedHashMap<>();
-    private final BitSet changed = new BitSet();
 
     V3Watch(Arena arena) {
         this.arena = arena;
-        this.dossier = new Dossier(arena.members::node);
     }
 
-    V3Observer observer(int node) {
-        return new V3Observer() {
-            @Override
-            public void taken(Statement statement) {
-                V3Watch.this.taken(node, statement);
-            }
+    void paid(int node, PeerId payee, long micros, Hash id) {
+        unanswered(node)
+                .filter(order -> order.payee.equals(payee) && order.micros == micros)
+                .findFirst()
+                .ifPresent(order -> order.id = id);
+    }
 
-            @Override
-            public void paid(PeerId payee, long micros, Hash id) {
-                unanswered(node)
-                        .filter(order -> order.payee.equals(payee) && order.micros == micros)
-                        .findFirst()
-                        .ifPresent(order -> order.id = id);
-            }
-
-            @Override
-            public void refused(String why) {
-                unanswered(node).findFirst().ifPresent(order -> order.refusal = why);
-            }
-        };
+    void refused(int node, String why) {
+        unanswered(node).findFirst().ifPresent(order -> order.refusal = why);
     }
 
     private Stream<Spent> unanswered(int payer) {
         return spent.stream().filter(order -> order.payer == payer && order.id == null && order.refusal.isEmpty());
     }
 
-    private void taken(int node, Statement statement) {
-        if (arena.floods.ids().contains(statement.id())) {
-            return;
-        }
-        changed.set(node);
-        dossier.taken(node, arena.history(node), statement);
-        if (steps != null) {
-            steps.taken(statement);
-        }
+    void taken(int node, Statement statement) {
         switch (statement.kind()) {
             case PAYMENT, LOCK -> entries.computeIfAbsent(statement.id(), Watched::new);
             case CLOSING ->
@@ -147,9 +116,8 @@ final class V3Watch {
     }
 
     /** What only the lost disk knew is outside the guarantees, unless it was lost before. */
-    void restored(int node, Archive backup) {
+    void restored(int node) {
         restores.add(new Restore(node, arena.clockSeconds()));
-        dossier.restored(node, backup::holds);
         for (Watched entry : entries.values()) {
             if (entry.lostClockSeconds.containsKey(node)) {
                 continue;
@@ -159,18 +127,11 @@ final class V3Watch {
                 entry.forgotten.merge(node, was, (one, other) -> one.micros() > other.micros() ? one : other);
             }
         }
-
-        changed.set(node);
     }
 
-    /** A node has had an input. Returns whether that changed its statements. */
-    boolean read(int node) {
-        if (!changed.get(node)) {
-            return false;
-        }
-        changed.clear(node);
+    /** An input has changed the statements of a node. */
+    void read(int node) {
         History history = arena.history(node);
-        dossier.read(node, history);
         for (Watched entry : entries.values()) {
             readFirm(node, entry);
             readLoss(node, entry);
@@ -185,17 +146,6 @@ final class V3Watch {
                 order.delayNanos = arena.kernel.now() - order.orderedNanos;
             }
         }
-        if (steps != null) {
-            steps.read(node);
-        }
-        return true;
-    }
-
-    /** Whether a node has lost a payment or lock that was firm there. */
-    boolean isLost(int node, Hash id) {
-        return entry(id)
-                .filter(entry -> entry.lostClockSeconds.containsKey(node))
-                .isPresent();
     }
 
     /** The payment that pays for this one: itself, unless another has paid its request. */

@@ -17,7 +17,8 @@ public final class Earnings {
      * @param earnedMicros what the consumer has signed receipts for
      * @param servedMicros what the VM time was worth
      */
-    record Sale(int provider, Hash lock, PeerId consumer, long earnedMicros, long servedMicros, long endedNanos) {}
+    public record Sale(
+            int provider, Hash lock, PeerId consumer, long earnedMicros, long servedMicros, long endedNanos) {}
 
     /**
      * In micro-credits; each sale is taken from the ledger that pays least for it.

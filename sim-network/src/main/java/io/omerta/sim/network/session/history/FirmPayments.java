@@ -5,6 +5,7 @@ import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.world.FirmPayment;
 import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

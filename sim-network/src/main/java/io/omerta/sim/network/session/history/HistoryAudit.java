@@ -1,6 +1,5 @@
 package io.omerta.sim.network.session.history;
 
-import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -13,6 +12,8 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.UnpaidTime;
+import io.omerta.sim.network.world.Dossier;
+import io.omerta.sim.network.world.Ruling;
 import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,9 +100,9 @@ public final class HistoryAudit {
     private long unpaidMicros;
     private final Map<Integer, Long> notGuaranteedMicros = new TreeMap<>();
 
-    public HistoryAudit(Nodes nodes) {
+    public HistoryAudit(Nodes nodes, Dossier dossier) {
         this.nodes = nodes;
-        this.dossier = new Dossier(peer -> isHonest(peer) ? nodes.node(peer) : -1);
+        this.dossier = dossier;
         this.incomes = new FirmPayments[nodes.count()];
         Arrays.setAll(incomes, node -> new FirmPayments());
     }
@@ -111,7 +112,6 @@ public final class HistoryAudit {
     /** An honest node has taken a statement. */
     public void received(int node, Statement statement, long nowNanos) {
         lastTakenNanos = nowNanos;
-        dossier.taken(node, history(node), statement);
         if (statement.kind() != Kind.TESTIMONY) {
             takenNanos.put(statement.id(), nowNanos);
         }
@@ -130,7 +130,6 @@ public final class HistoryAudit {
 
     /** To be called after an input in which an honest node has taken statements. */
     public void changed(int node, long nowNanos) {
-        dossier.read(node, history(node));
         incomes[node].follow(history(node), nowNanos, secondsToFirm);
     }
 
@@ -138,10 +137,7 @@ public final class HistoryAudit {
      * A node loses its disk, and with it its receipts, its limits and what it has testified. What it has earned is still owed to it.
      * To be called before it starts again.
      */
-    public void restored(int node, Archive backup, long nowNanos) {
-        if (nodes.isHonest(node)) {
-            dossier.restored(node, backup::holds);
-        }
+    public void restored(int node, long nowNanos) {
         restoredNanos.computeIfAbsent(node, unused -> new TreeSet<>()).add(nowNanos);
         if (nodes.ledger(node).isPresent()) {
             Set<Hash> lost = lostWithDisk.computeIfAbsent(node, unused -> new LinkedHashSet<>());

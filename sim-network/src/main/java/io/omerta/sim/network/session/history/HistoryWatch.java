@@ -11,6 +11,8 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.world.Connections;
+import io.omerta.sim.network.world.Ruling;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.history;
 
+import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -22,15 +23,21 @@ import java.util.function.ToLongFunction;
  * @param unclaimed under locks that count, because it has signed too low a closing
  * @param excused by lock, under those that their consumers released for less before its closing arrived, or whose receipts went with its disk
  */
-record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, Map<Hash, Long> excused) {
+public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, Map<Hash, Long> excused) {
     /** A risk that has counted for so long no longer takes up trust or allowance, though it may still be lost. */
     private static final long RISK_ENDS_NANOS = 14 * VirtualTime.DAY;
+
+    /** Of a provider that was always online. One that meets its limit has served up to a minute more. */
+    public static long allowanceMicros(long rateMicros, long nowNanos) {
+        long seconds = nowNanos / VirtualTime.SECOND;
+        return Allowance.ofServingMicros(List.of(new long[] {0, seconds}), rateMicros, seconds) + rateMicros / 60;
+    }
 
     /**
      * @param wasForgotten whether the provider has lost a disk with a lock
      * @param trustMicros what the provider trusts a consumer for, apart from its firm payments
      */
-    static ProviderLosses of(
+    public static ProviderLosses of(
             List<Sale> sales,
             History history,
             Predicate<Hash> wasFirm,

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session.history;
+package io.omerta.sim.network.world;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,12 +1,12 @@
-package io.omerta.sim.network.plan.run;
-
-import static io.omerta.sim.network.plan.Units.credits;
+package io.omerta.sim.network.world;
 
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.schema.ChoiceSchema;
+import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,19 +16,37 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Names statements for people, as the plan does or else by kind and number, and says what they contain. */
-final class StatementWords {
+public final class StatementWords {
+    static final String MISSING = "missing";
+
     private final Function<PeerId, String> members;
     private final Function<Hash, Optional<String>> given;
     private final Map<Hash, String> names = new LinkedHashMap<>();
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
-    StatementWords(Members members, Function<Hash, Optional<String>> given) {
-        this(members::name, given);
-    }
-
     StatementWords(Function<PeerId, String> members, Function<Hash, Optional<String>> given) {
         this.members = members;
         this.given = given;
+    }
+
+    /** Of a statement in one history, such as "firm". */
+    public static String standing(History history, Hash id) {
+        Fact fact = history.fact(id);
+        if (fact == null) {
+            return MISSING;
+        }
+        if (fact instanceof Fact.Entry) {
+            if (!history.ledger().isOnChain(id)) {
+                return "off the winning chain";
+            }
+            return history.firm().counts(id) ? "firm" : history.ledger().counts(id) ? "counted" : "waiting for money";
+        }
+        if (fact instanceof Fact.Candidate outcome) {
+            return outcome.equals(history.slots().decided(outcome.slot()))
+                    ? "decided"
+                    : outcome.equals(history.slots().winner(outcome.slot())) ? "winning" : "beaten by a rival";
+        }
+        return "held";
     }
 
     /** Returns whether the statement had no name yet. */
@@ -99,6 +117,10 @@ final class StatementWords {
 
     private String all(List<Hash> ids) {
         return ids.isEmpty() ? "nothing" : ids.stream().map(this::name).collect(Collectors.joining(", "));
+    }
+
+    private static String credits(long micros) {
+        return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " cr";
     }
 
     private String peers(List<PeerId> peers) {

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.plan.run;
+package io.omerta.sim.network.world;
 
 import java.util.OptionalLong;
 
@@ -6,8 +6,11 @@ import java.util.OptionalLong;
 public interface WatchedLedgers {
     /** Is told in the order of time. */
     interface Listener {
-        /** @param untilNanos as {@code nanos} unless the move lasts */
-        void moved(long nanos, long untilNanos, String title, String move);
+        /**
+         * @param node whose move it is
+         * @param untilNanos as {@code nanos} unless the move lasts
+         */
+        void moved(int node, long nanos, long untilNanos, String title, String move);
 
         void took(Step step);
     }
@@ -20,9 +23,6 @@ public interface WatchedLedgers {
      * @param changes a line for each
      */
     record Step(long nanos, int node, String title, String content, String state, String changes) {}
-
-    /** The honest nodes. The next one is the attacker's. */
-    int nodes();
 
     /** Before the run begins. */
     void listen(Listener listener);

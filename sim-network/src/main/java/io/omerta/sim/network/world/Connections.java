@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session.history;
+package io.omerta.sim.network.world;
 
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The connections between neighbours, as the mesh of live nodes reports them. Protocol v3 sends no greetings, and reconciles when a
@@ -30,15 +31,20 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     private static final int LOSSES_IN_A_ROW = 8;
 
     public interface Listener {
-        /** A running node is to be told of a connection. */
-        void linked(int node, int neighbour, boolean isUp);
+        /** A fault has begun or ended, or nodes were told of a connection. */
+        default void connectionsChanged() {}
 
-        /** A fault has begun or ended, or a connection was made. */
-        void changed();
+        /** A connection of which both ends knew has just broken. */
+        default void parted(int one, int other, long sinceNanos) {}
+    }
+
+    /** Tells a running node of a connection. */
+    interface Mesh {
+        void tell(int node, int neighbour, boolean isUp);
     }
 
     /** Whether a node runs and tries to reach another, whatever the network's faults are. */
-    public interface Reach {
+    interface Reach {
         boolean tries(int from, int to);
     }
 
@@ -70,6 +76,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     private final EventKernel kernel;
     private final Reach reach;
     private final boolean retransmits;
+    private final Mesh mesh;
     private final Listener listener;
     private final List<List<Link>> links = new ArrayList<>();
     private final BitSet touched = new BitSet();
@@ -85,7 +92,8 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
      * @param reach {@link #touch} a node when this changes for it for another reason than a fault
      * @param retransmits whether lost messages are sent again
      */
-    public Connections(Network network, Overlay overlay, Reach reach, boolean retransmits, Listener listener) {
+    Connections(Network network, Overlay overlay, Reach reach, boolean retransmits, Mesh mesh, Listener listener) {
+        this.mesh = mesh;
         this.network = network;
         this.kernel = network.kernel();
         this.reach = reach;
@@ -117,7 +125,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     }
 
     /** From now on a node keeps links to these nodes, besides those of the overlay. */
-    public void need(int node, List<Integer> others) {
+    void need(int node, List<Integer> others) {
         List<Integer> unlinked = new ArrayList<>(others);
         for (Link link : links.get(node)) {
             boolean isNeeded = unlinked.remove(Integer.valueOf(link.one == node ? link.other : link.one));
@@ -132,7 +140,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
         }
     }
 
-    public void start() {
+    void start() {
         for (int node = 0; node < links.size(); node++) {
             touch(node);
         }
@@ -160,6 +168,9 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
             for (Link link : links.get(node)) {
                 boolean isOpen = link.isWanted && reaches(link.one, link.other) && reaches(link.other, link.one);
                 if (isOpen != link.isOpen || (isOpen && crashed.get(node) && link.changedNanos < kernel.now())) {
+                    if (link.isOpen && link.isReported) {
+                        listener.parted(link.one, link.other, link.changedNanos);
+                    }
                     link.isOpen = isOpen;
                     link.changedNanos = kernel.now();
                     (isOpen ? opened : closed).add(link);
@@ -200,16 +211,16 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     private void tell(Link link, boolean isUp) {
         link.isReported = isUp;
         if (network.isUp(link.one)) {
-            listener.linked(link.one, link.other, isUp);
+            mesh.tell(link.one, link.other, isUp);
         }
         if (network.isUp(link.other)) {
-            listener.linked(link.other, link.one, isUp);
+            mesh.tell(link.other, link.one, isUp);
         }
     }
 
     private void noteChange() {
         changedNanos = kernel.now();
-        listener.changed();
+        listener.connectionsChanged();
     }
 
     @Override
@@ -235,6 +246,14 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
 
     private static long path(int from, int to) {
         return (long) from << Integer.SIZE | to;
+    }
+
+    /** The nodes with which one has a working connection that both know of. */
+    public IntStream neighbours(int node) {
+        return links.get(node).stream()
+                .filter(link -> link.isOpen && link.isReported)
+                .mapToInt(link -> link.one == node ? link.other : link.one)
+                .filter(other -> reaches(node, other) && reaches(other, node));
     }
 
     /** When a fault last began or ended, or a node was told of a connection. */

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session.history;
+package io.omerta.sim.network.world;
 
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.wire.Hash;

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session;
+package io.omerta.sim.network.world;
 
 import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.DeferredSigning;
@@ -58,7 +58,7 @@ public final class Identities {
     }
 
     /** The private key of a node that signs with Ed25519. */
-    ByteString privateKey(long number) {
+    public ByteString privateKey(long number) {
         return ByteString.of(derived(KEY, number).toByteArray());
     }
 

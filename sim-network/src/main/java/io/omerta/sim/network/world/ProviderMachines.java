@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session;
+package io.omerta.sim.network.world;
 
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ComputeNatives;

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.plan.run;
+package io.omerta.sim.network.world;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -8,8 +8,6 @@ import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.network.plan.Move;
-import io.omerta.sim.network.plan.MoveKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,10 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Tells each move, each new statement, and each change in an honest ledger. It only reads, and only between a node's inputs. */
+/** Tells each new statement, and each change in an honest ledger. It only reads, and only between a node's inputs. */
 public final class LedgerSteps {
     /** Whatever runs the honest nodes, which it numbers from 0. */
     public interface Host {
@@ -32,36 +30,6 @@ public final class LedgerSteps {
         PeerId peer(int node);
 
         String name(PeerId peer);
-
-        /** Whether an entry was firm at a node, and now pays less there or does not count. */
-        boolean isLost(int node, Hash id);
-    }
-
-    private record OfPlan(Arena arena) implements Host {
-        @Override
-        public long nowNanos() {
-            return arena.kernel.now();
-        }
-
-        @Override
-        public History history(int node) {
-            return arena.history(node);
-        }
-
-        @Override
-        public PeerId peer(int node) {
-            return arena.members.peer(node);
-        }
-
-        @Override
-        public String name(PeerId peer) {
-            return arena.members.name(peer);
-        }
-
-        @Override
-        public boolean isLost(int node, Hash id) {
-            return arena.watch.isLost(node, id);
-        }
     }
 
     private record Place(int node, Hash id) {}
@@ -74,34 +42,33 @@ public final class LedgerSteps {
     private final List<Statement> unread = new ArrayList<>();
     private final Set<Hash> candidates = new LinkedHashSet<>();
     private final Map<Place, String> standings = new LinkedHashMap<>();
+    private final Map<Place, FirmPayment> firm = new LinkedHashMap<>();
     private final Map<Place, Long> lostNanos = new LinkedHashMap<>();
     private final Map<Integer, Hash> terms = new LinkedHashMap<>();
     private final List<PeerId> firstListed;
     private final Map<Integer, List<PeerId>> lists = new LinkedHashMap<>();
     private final Map<Integer, String> states = new LinkedHashMap<>();
 
-    LedgerSteps(Arena arena, StatementWords words, WatchedLedgers.Listener listener) {
-        this(new OfPlan(arena), words, arena.members.peers(arena.challenge.listed()), listener);
-    }
-
     /** For a host whose statements have no given names, and whose first member list is news. */
     public LedgerSteps(Host host, WatchedLedgers.Listener listener) {
-        this(host, new StatementWords(host::name, id -> Optional.empty()), List.of(), listener);
+        this(host, id -> Optional.empty(), List.of(), listener);
     }
 
-    private LedgerSteps(Host host, StatementWords words, List<PeerId> firstListed, WatchedLedgers.Listener listener) {
+    /** @param names that somebody has given to statements */
+    public LedgerSteps(
+            Host host,
+            Function<Hash, Optional<String>> names,
+            List<PeerId> firstListed,
+            WatchedLedgers.Listener listener) {
         this.host = host;
-        this.words = words;
+        this.words = new StatementWords(host::name, names);
         this.listener = listener;
         this.firstListed = firstListed;
     }
 
-    void moved(int index, Move move) {
-        long now = host.nowNanos();
-        long seconds = move.kind() == MoveKind.SPLIT ? move.number("for") : 0;
-        String title = "move " + (index + 1) + ": " + move.kind().word()
-                + (move.values().get("name") instanceof String name ? " " + name : "");
-        listener.moved(now, now + TimeUnit.SECONDS.toNanos(seconds), title, move.toYaml());
+    /** What only the lost disk knew is no loss, unless it was lost before. */
+    public void restored(int node) {
+        firm.keySet().removeIf(place -> place.node() == node && !lostNanos.containsKey(place));
     }
 
     public void taken(Statement statement) {
@@ -165,11 +132,11 @@ public final class LedgerSteps {
         List<String> losses = new ArrayList<>();
         for (Hash id : candidates) {
             Place place = new Place(node, id);
-            String standing = V3Outcomes.state(history, id);
-            if (!standing.equals(requireNonNullElse(standings.put(place, standing), V3Outcomes.MISSING))) {
+            String standing = StatementWords.standing(history, id);
+            if (!standing.equals(requireNonNullElse(standings.put(place, standing), StatementWords.MISSING))) {
                 changes.add(words.name(id) + " is " + standing);
             }
-            if (!host.isLost(node, id)) {
+            if (!isLost(place, history)) {
                 lostNanos.remove(place);
             } else if (lostNanos.putIfAbsent(place, host.nowNanos()) == null) {
                 losses.add("lost: " + words.name(id) + ", which was firm");
@@ -180,6 +147,18 @@ public final class LedgerSteps {
         }
         changes.addAll(losses);
         return String.join("\n", changes);
+    }
+
+    private boolean isLost(Place place, History history) {
+        Fact fact = history.fact(place.id());
+        FirmPayment raised = fact instanceof Fact.Payment || fact instanceof Fact.Lock
+                ? FirmPayment.ifRaised(firm.get(place), history.firm(), place.id())
+                : null;
+        if (raised != null) {
+            firm.put(place, raised);
+        }
+        FirmPayment was = firm.get(place);
+        return was != null && was.isLostIn(history.ledger());
     }
 
     public OptionalLong lossNanos() {

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.session.history;
+package io.omerta.sim.network.world;
 
 import static java.util.Objects.requireNonNull;
 
@@ -76,12 +76,12 @@ public final class Dossier {
     private boolean wasForced;
 
     /** @param honestNode gives a negative number for an identity that does not follow the protocol */
-    public Dossier(ToIntFunction<PeerId> honestNode) {
+    Dossier(ToIntFunction<PeerId> honestNode) {
         this.honestNode = honestNode;
     }
 
     /** An honest node has taken a statement, in the middle of an input. */
-    public void taken(int node, History history, Statement statement) {
+    void taken(int node, History history, Statement statement) {
         Fact fact = requireNonNull(history.fact(statement.id()));
         Copies copies = statements.get(fact.id());
         if (copies == null) {
@@ -104,7 +104,7 @@ public final class Dossier {
     }
 
     /** That input has ended. Looks only at what the new statements can have decided. */
-    public void read(int node, History history) {
+    void read(int node, History history) {
         List<Fact> taken = unread.remove(node);
         if (taken == null) {
             return;
@@ -145,7 +145,7 @@ public final class Dossier {
     }
 
     /** An honest node has lost its disk, and has only the statements of a backup. */
-    public void restored(int node, Predicate<Hash> isInBackup) {
+    void restored(int node, Predicate<Hash> isInBackup) {
         unread.remove(node);
         views.remove(node);
         statements.forEach((id, copies) -> {

@@ -1,0 +1,101 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.view.ReplicationView;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Any member of a drawn club can be an attacker. */
+class ClubAttackersIT {
+    private static Scenario club(long seed, String faulty, String... overrides) {
+        Stream<String> small = Stream.of(
+                "seed=" + seed,
+                "replications=1",
+                "network.nodes=3",
+                "workload.days=4",
+                "workload.rentals_per_day=5",
+                "workload.expulsion=0",
+                "workload.departure=0",
+                "workload.handover=0",
+                "workload.owners_intervene=false",
+                "workload.ledger.newcomer_grant=1",
+                "adversary.controls=[node_1]",
+                "workload.faulty=" + faulty);
+        return ScenarioLoader.load(
+                Path.of("hunts", "club-attackers.yaml"),
+                Stream.concat(small, Stream.of(overrides)).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AS_WRITTEN")
+    void aClubStaysGoodWhenItsStewardMisbehaves(Behaviour behaviour) {
+        RunOutcome run =
+                Runs.run(club(5, "[{nodes: [node_0], behaviour: " + ChoiceSchema.word(behaviour) + ", after: 1 d}]"));
+
+        assertEquals(List.of(), Runs.unmet(run.result()));
+        assertEquals(Outcome.HELD, Runs.verdict(run, "earnings-firm").outcome());
+        assertEquals(1, Runs.metrics(run).get("club.good"));
+    }
+
+    @Test
+    void onlyTheAllowanceBoundsWhatACheatGetsWhileTheWitnessIsSilent() {
+        String faulty = "[{nodes: [node_0], behaviour: silent-witness, after: 1 d},"
+                + " {nodes: [node_1], behaviour: chain-writing-peer, after: 1 d}]";
+
+        RunOutcome defended = Runs.run(club(17, faulty, "workload.ledger.member_trust=0 s"));
+        RunOutcome control =
+                Runs.run(club(17, faulty, "workload.ledger.member_trust=0 s", "workload.without=[allowance]"));
+
+        assertEquals(Outcome.HELD, Runs.verdict(defended, "bounded-losses").outcome());
+        assertEquals(Outcome.VIOLATED, Runs.verdict(control, "bounded-losses").outcome());
+        assertTrue(Runs.metrics(control).get("club.attacker_gain")
+                > Runs.metrics(defended).get("club.attacker_gain"));
+    }
+
+    @Test
+    void anAttackerThatBeginsAfterTheEndMakesTheRunInconclusive() {
+        RunResult result = Runs.run(club(2, "[{nodes: [node_1], behaviour: silent-peer, after: 300 d}]"))
+                .result();
+
+        assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+        assertTrue(result.verdicts().toString().contains("silent-peer never acted"), result.verdicts()::toString);
+    }
+
+    @Test
+    void oneMemberIsLeftToBeJudged() {
+        RunOutcome run = Runs.run(club(2, "[{nodes: all, behaviour: replaying-peer}]"));
+
+        assertEquals(2, Runs.metrics(run).get("club.departures"));
+        assertEquals(Outcome.HELD, Runs.verdict(run, "earnings-firm").outcome());
+    }
+
+    @Test
+    void thePlaybackShowsTheAttackerAndTheStatementsAndChangesNothing() throws Exception {
+        Scenario scenario = club(3, "[{nodes: [node_1], behaviour: chain-writing-peer, after: 1 d}]");
+
+        ReplicationView.Seen seen = ReplicationView.record(scenario, 3, "", events -> {});
+
+        assertEquals(Runs.run(scenario).traces().getFirst().trace().sha256(), seen.trace());
+        String all = PlanPlaybackTest.exported(seen);
+        for (String step : List.of(
+                "node_1 begins to act as a chain-writing-peer",
+                "signs testimony for lock",
+                "is off the winning chain")) {
+            assertTrue(all.contains(step), step);
+        }
+        assertFalse(all.contains("lost: "));
+    }
+}

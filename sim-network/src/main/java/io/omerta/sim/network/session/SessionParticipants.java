@@ -1,0 +1,160 @@
+package io.omerta.sim.network.session;
+
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.peer.v3.Founding;
+import io.omerta.protocol.session.SessionLimits;
+import io.omerta.protocol.transaction.ComputePort;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.region.NodePopulation;
+import io.omerta.sim.network.session.behaviour.Conduct;
+import io.omerta.sim.network.session.check.Absences;
+import io.omerta.sim.network.workload.LedgerSpec;
+import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.world.Identities;
+import io.omerta.sim.network.world.Mishap;
+import io.omerta.sim.network.world.Participants;
+import io.omerta.sim.network.world.ProviderMachines;
+import io.omerta.sim.network.world.Self;
+import io.omerta.sim.network.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes of the sessions workload as a {@link World} has them. Balances are admissions that every node begins with. */
+final class SessionParticipants implements Participants {
+    /** A replication has one network, so any id will do. */
+    private static final Hash NETWORK = Hash.ofWords(0, 0, 0, 3);
+
+    private final SessionPopulation population;
+    private final Acquaintances acquaintances;
+    private final MachineReach reach;
+    private final Absences absences;
+    private final V3Offices offices;
+    private final Founding founding;
+    private final World.Rules rules;
+
+    SessionParticipants(
+            SessionsSpec spec,
+            SessionPopulation population,
+            NodePopulation nodes,
+            Acquaintances acquaintances,
+            MachineReach reach,
+            Absences absences) {
+        this.population = population;
+        this.acquaintances = acquaintances;
+        this.reach = reach;
+        this.absences = absences;
+        LedgerSpec ledger = spec.ledger();
+        this.offices = V3Offices.of(ledger, population, nodes);
+        Identities identities = population.identities();
+        Network network = new Network(NETWORK, acquaintances.terms(), ledger.terms());
+        this.founding = Founding.of(
+                new Reader(network, identities.hasher(), identities.verifier()),
+                population.identity(offices.steward()),
+                offices.listed().stream().mapToObj(population::peer).toList(),
+                offices.witnesses(),
+                acquaintances.grantsMicros());
+        long rateMicros = spec.arrivals().hourlyRateMicros();
+        this.rules = new World.Rules(
+                founding.reader(),
+                population.peer(offices.steward()),
+                spec.protocol().known(),
+                population::programs,
+                SessionLimits.OF_NODE.withOpeningsGivingWay(spec.openingsGiveWay()),
+                rateMicros,
+                Price.ofSeconds(ledger.memberTrustNanos() / VirtualTime.SECOND, rateMicros, MoneyTerms.AMOUNT_MAX));
+    }
+
+    World.Rules rules() {
+        return rules;
+    }
+
+    List<Mishap> backups(LedgerSpec ledger) {
+        List<Mishap> backups = new ArrayList<>();
+        for (int i = 0; i < ledger.backups().size(); i++) {
+            LedgerSpec.Backup backup = ledger.backups().get(i);
+            population.members().selected(backup.nodes(), "backups." + i).stream()
+                    .forEach(node -> backups.add(new Mishap.Backup(backup.atNanos(), node)));
+        }
+        return backups;
+    }
+
+    boolean isListed(int node) {
+        return offices.listed().get(node);
+    }
+
+    /** What a provider trusts a consumer for when the run begins. */
+    long trustMicros(int provider, PeerId consumer) {
+        return (population.known(consumer).stream().anyMatch(this::isListed) ? rules.memberMicros() : 0)
+                + introducedMicros(provider).getOrDefault(consumer, 0L);
+    }
+
+    @Override
+    public int count() {
+        return population.nodes();
+    }
+
+    @Override
+    public Self self(int node) {
+        return new Self(node, population.identity(node), population.chain(node));
+    }
+
+    @Override
+    public Self alias(int node, int number) {
+        return population.alias(node, number);
+    }
+
+    @Override
+    public OptionalInt address(PeerId peer) {
+        return population.address(peer);
+    }
+
+    @Override
+    public Optional<PeerId> peer(int address) {
+        return Optional.of(population.peer(address));
+    }
+
+    @Override
+    public @Nullable Conduct conduct(int node) {
+        return population.conduct(node);
+    }
+
+    @Override
+    public Optional<List<TransactionSpec>> ownTransactions(int node) {
+        return Optional.ofNullable(population.faultyProtocol(node)).map(SessionProtocol::known);
+    }
+
+    @Override
+    public HeapStore newStore() {
+        return founding.newStore();
+    }
+
+    @Override
+    public SortedMap<PeerId, Long> introducedMicros(int node) {
+        return acquaintances.introducedMicros(node);
+    }
+
+    @Override
+    public ComputePort machines(int node) {
+        return new ProviderMachines(
+                population.machineOf(node),
+                (session, provider) -> reach.reaches(node, session, provider),
+                population::machineRuns);
+    }
+
+    @Override
+    public boolean isAwake(int node) {
+        return !absences.isAbsent(node);
+    }
+}
