@@ -2,11 +2,11 @@ package io.omerta.scenarios.builtin;
 
 import io.omerta.scenarios.model.Attack.Control;
 import io.omerta.scenarios.workload.Moves;
+import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.text.Resolved;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 
 /** Attacks {@code club} by making one or two of the controlled members faulty. */
@@ -25,7 +25,7 @@ final class ClubAttacker implements RuleKeys {
     public Moves moves(Moves.Context context) {
         List<String> entries = new ArrayList<>();
         for (String node : context.controlled()) {
-            for (Behaviour behaviour : EnumSet.complementOf(EnumSet.of(Behaviour.AS_WRITTEN))) {
+            for (Behaviour behaviour : ClubSpec.Faulty.BEHAVIOURS) {
                 AFTER.forEach(after -> entries.add("{nodes: [" + Resolved.quote(node) + "], behaviour: "
                         + ChoiceSchema.word(behaviour) + ", after: " + after + "}"));
             }

@@ -31,9 +31,9 @@ final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     }
 
     @Override
-    public void moved(int node, long nanos, long untilNanos, String title, String move) {
+    public void moved(int node, String role, long nanos, long untilNanos, String title, String move) {
         log.fault((title + " " + move).strip(), nanos, untilNanos);
-        log.add(new StepLog.Step(nanos, node, SESSION, "moves", title, StepLog.NOBODY, "", "", move));
+        log.add(new StepLog.Step(nanos, node, SESSION, role, title, StepLog.NOBODY, "", "", move));
     }
 
     @Override

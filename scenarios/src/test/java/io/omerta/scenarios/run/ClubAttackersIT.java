@@ -66,6 +66,38 @@ class ClubAttackersIT {
     }
 
     @Test
+    void trustThatWasEarnedOnALostDiskStillCoversALoss() {
+        RunOutcome run = Runs.run(Runs.scenario("""
+                schema_version: 3
+                name: lost-disk
+                seed: 7668174264677612891
+                replications: 1
+                network: {preset: omerta, nodes: 3}
+                workload:
+                  type: club
+                  days: 6
+                  rentals_per_day: 12
+                  departure: 0
+                  ledger: {newcomer_grant: 1, member_trust: 0 s}
+                  faulty:
+                    - {nodes: [node_0], behaviour: silent-witness}
+                    - {nodes: [node_1], behaviour: two-headed-consumer}
+                faults: [{type: crash, at: 47 h, duration: 1 s, nodes: [node_2], lose_durable_state: true}]
+                """));
+
+        assertTrue(Runs.metrics(run).get("club.attacker_gain") > 9, Runs.metrics(run)::toString);
+        assertEquals(Outcome.HELD, Runs.verdict(run, "bounded-losses").outcome());
+    }
+
+    @Test
+    void aSilentMemberLowersNoShareOfHonestRentalsAndLeavesNoPropertyUnchecked() {
+        RunOutcome run = Runs.run(club(5, "[{nodes: [node_2], behaviour: silent-peer, after: 0 s}]"));
+
+        assertEquals(Outcome.HELD, run.result().outcome(), run.result().verdicts()::toString);
+        assertEquals(1, Runs.metrics(run).get("rentals.served_share"));
+    }
+
+    @Test
     void anAttackerThatBeginsAfterTheEndMakesTheRunInconclusive() {
         RunResult result = Runs.run(club(2, "[{nodes: [node_1], behaviour: silent-peer, after: 300 d}]"))
                 .result();
@@ -79,6 +111,7 @@ class ClubAttackersIT {
         RunOutcome run = Runs.run(club(2, "[{nodes: all, behaviour: replaying-peer}]"));
 
         assertEquals(2, Runs.metrics(run).get("club.departures"));
+        assertTrue(Runs.verdict(run, "ledgers-agree").measured().contains("only one honest member stays"));
         assertEquals(Outcome.HELD, Runs.verdict(run, "earnings-firm").outcome());
     }
 

@@ -109,8 +109,8 @@ final class ClubSchema {
 
     private static final Key<NodeSelector> FAULTY_NODES = Key.required(
             "nodes", SelectorSchema.NODES, "Which members. A count or fraction is drawn from those of each club.");
-    private static final Key<Behaviour> BEHAVIOUR =
-            Key.required("behaviour", ChoiceSchema.of(Behaviour.class), "How they deviate from the protocol.");
+    private static final Key<Behaviour> BEHAVIOUR = Key.required(
+            "behaviour", ChoiceSchema.among(ClubSpec.Faulty.BEHAVIOURS), "How they deviate from the protocol.");
     private static final Key<Long> AFTER = Key.withDefault(
             "after",
             new QuantitySchema(Dimension.DURATION, 0, 365 * VirtualTime.DAY, false),

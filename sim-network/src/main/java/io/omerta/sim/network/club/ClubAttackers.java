@@ -92,7 +92,7 @@ final class ClubAttackers {
                 .mapToObj(entry -> Notice.neverActed(
                         "workload.faulty[" + entry + "].behaviour "
                                 + ChoiceSchema.word(faulty.get(entry).behaviour()),
-                        "its nodes were no members, or had no occasion; shorten \"after\", or increase workload.days,"
+                        "its nodes were no members, were the last honest one, or had no occasion; shorten \"after\", or increase workload.days,"
                                 + " workload.rentals_per_day or replications"))
                 .toList();
     }

@@ -153,7 +153,7 @@ final class ClubAudit {
                             + why(last)));
         }
         List<Check> checks = new ArrayList<>(List.of(
-                check(
+                checkOfPairs(
                         "ledgers-agree",
                         "all members end with the same statements, member list, balances and firm balances",
                         of(judged -> judged.agreement)),
@@ -166,7 +166,7 @@ final class ClubAudit {
                         "earnings-firm",
                         "all payments become firm while the witnesses have a quorum, and none that was firm is lost",
                         of(judged -> judged.firmness)),
-                check("balances-spendable", "every member can pay its whole balance to another", spending)));
+                checkOfPairs("balances-spendable", "every member can pay its whole balance to another", spending)));
         if (!club.spec.faulty().isEmpty()) {
             checks.add(check(
                     "bounded-losses",
@@ -190,6 +190,13 @@ final class ClubAudit {
 
     private Check check(String id, String statement, Findings findings) {
         return new ClubProperty(id, statement, findings).check(isOver());
+    }
+
+    private Check checkOfPairs(String id, String statement, Findings findings) {
+        Check check = check(id, statement, findings);
+        return isOver() && staying.cardinality() < 2
+                ? check.idle("only one honest member stays; increase workload.fewest_members")
+                : check;
     }
 
     List<String> losses() {

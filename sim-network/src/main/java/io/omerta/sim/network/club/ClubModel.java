@@ -133,7 +133,8 @@ final class ClubModel implements ReplicationModel, WatchedLedgers {
     private void show(int member, long untilNanos, Supplier<String> what) {
         if (spectator != null) {
             long now = club.nowNanos();
-            spectator.moved(member, now, Math.max(now, untilNanos), club.name(member) + " " + what.get(), "");
+            spectator.moved(
+                    member, "node_" + member, now, Math.max(now, untilNanos), club.name(member) + " " + what.get(), "");
         }
     }
 

@@ -159,6 +159,7 @@ final class ClubOwners {
                 .map(Term::id)
                 .toList();
         List<PeerId> able = terms.present().witnesses().stream()
+                .filter(witness -> !history.strandedWitnesses().contains(witness))
                 .filter(witness -> terms.signOffsIn(terms.present()).stream()
                         .filter(signed -> signed.witness().equals(witness))
                         .findAny()

@@ -33,8 +33,8 @@ record ClubReport(Club club, ClubSteward steward) {
                         "club.stewards_lost",
                         "stewards that left without a successor",
                         club.plan.staying().get(steward.inOffice()) ? 0 : 1),
-                Observation.count(
-                        "rentals.cut_short", "rentals that an expulsion ended", (double) club.trade.rentals().stream()
+                Observation.count("rentals.cut_short", "rentals that an expulsion ended", (double)
+                        club.trade.rentalsBetweenHonest().stream()
                                 .filter(deal -> deal.isCutShort)
                                 .count()));
     }
@@ -46,7 +46,7 @@ record ClubReport(Club club, ClubSteward steward) {
     }
 
     private List<Observation> ofTrade() {
-        List<Deal> rentals = club.trade.rentals();
+        List<Deal> rentals = club.trade.rentalsBetweenHonest();
         double served = (double) rentals.stream().filter(deal -> deal.isServed).count();
         return List.of(
                 Observation.count("club.members", "members", club.count()),
@@ -76,8 +76,9 @@ record ClubReport(Club club, ClubSteward steward) {
     }
 
     List<Observation> ofLedger() {
-        List<Deal> served =
-                club.trade.rentals().stream().filter(deal -> deal.isServed).toList();
+        List<Deal> served = club.trade.rentalsBetweenHonest().stream()
+                .filter(deal -> deal.isServed)
+                .toList();
         List<Deal> firsts = firstRentals();
         double[] firstSeconds = firsts.stream()
                 .filter(deal -> deal.isServed)
@@ -93,7 +94,7 @@ record ClubReport(Club club, ClubSteward steward) {
                 Observation.count(
                         "rentals.wrong_clock",
                         "funded rentals that were not served while a party's clock was wrong",
-                        (double) club.trade.rentals().stream()
+                        (double) club.trade.rentalsBetweenHonest().stream()
                                 .filter(deal -> !deal.isServed && hasWrongClock(deal))
                                 .count()),
                 Observation.count("rentals.first", "newcomers that tried to rent", firsts.size()),
@@ -127,7 +128,7 @@ record ClubReport(Club club, ClubSteward steward) {
 
     /** Each newcomer's first attempt, whether it was served or not. */
     private List<Deal> firstRentals() {
-        List<Deal> rentals = club.trade.rentals();
+        List<Deal> rentals = club.trade.rentalsBetweenHonest();
         return IntStream.range(club.plan.founders(), club.count())
                 .mapToObj(newcomer -> rentals.stream()
                         .filter(deal -> deal.consumer == newcomer)
@@ -159,7 +160,7 @@ record ClubReport(Club club, ClubSteward steward) {
 
     List<Panel> panels() {
         Map<String, Double> reasons = new TreeMap<>();
-        club.trade.rentals().stream()
+        club.trade.rentalsBetweenHonest().stream()
                 .filter(deal -> !deal.isServed)
                 .forEach(deal -> reasons.merge(failure(deal), 1.0, Double::sum));
         return List.of(new CountPanel(
@@ -220,7 +221,7 @@ record ClubReport(Club club, ClubSteward steward) {
         return switch (event.kind()) {
             case JOINS ->
                 (event.other() < 0 ? "founds the club" : "is invited by " + club.name(event.other())) + " ("
-                        + club.plan.habit(event.member()) + ")";
+                        + club.plan.habit(event.member()) + (club.isHonest(event.member()) ? ")" : "; an attacker)");
             case BACKS_UP -> "makes a backup";
             case HOLIDAY -> "is on holiday";
             case LEAVES -> "leaves for good";

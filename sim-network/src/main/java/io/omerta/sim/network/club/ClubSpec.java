@@ -8,6 +8,7 @@ import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -85,7 +86,11 @@ public record ClubSpec(
      *
      * @param afterNanos for how long each follows the protocol after it has joined
      */
-    public record Faulty(NodeSelector nodes, Behaviour behaviour, long afterNanos) {}
+    public record Faulty(NodeSelector nodes, Behaviour behaviour, long afterNanos) {
+        /** All members run the same protocol files. */
+        public static final List<Behaviour> BEHAVIOURS =
+                List.copyOf(EnumSet.complementOf(EnumSet.of(Behaviour.AS_WRITTEN)));
+    }
 
     public ClubSpec {
         faulty = List.copyOf(faulty);

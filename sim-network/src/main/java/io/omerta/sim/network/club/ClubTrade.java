@@ -57,10 +57,19 @@ final class ClubTrade {
         return List.copyOf(deals.values());
     }
 
+    List<Deal> rentalsBetweenHonest() {
+        return deals.values().stream()
+                .filter(deal -> club.isHonest(deal.consumer) && club.isHonest(deal.provider))
+                .toList();
+    }
+
     /** Rents for as much of the wish as the consumer can pay with money that it has had for a day. */
     void rent(ClubPlan.Wish wish) {
+        if (!club.areNeighbours(wish.consumer(), wish.provider())) {
+            return;
+        }
         int length = (int) Math.min(wish.length(), fundedMicros(wish.consumer()) / MINUTE_MICROS - SPARE_MINUTES);
-        if (length >= SPARE_MINUTES && club.areNeighbours(wish.consumer(), wish.provider())) {
+        if (length >= SPARE_MINUTES) {
 
             long nowNanos = club.network.clockNanos(wish.consumer());
             long untilMillis = World.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
@@ -75,10 +84,10 @@ final class ClubTrade {
 
     /** By the owner's own count: a node's ledger must not decide which rentals are tried. An attacker tries them all. */
     private long fundedMicros(int member) {
-        if (!club.isHonest(member)) {
+        if (club.attackers.behaviour(member, club.nowNanos()) != null) {
             return Long.MAX_VALUE;
         }
-        long micros = club.member(member).grantMicros - Club.CHARGE_MICROS;
+        long micros = grantMicros(member) - Club.CHARGE_MICROS;
         for (Deal deal : deals.values()) {
             boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
             if (deal.provider == member && isOld) {
@@ -88,6 +97,18 @@ final class ClubTrade {
             }
         }
         return micros;
+    }
+
+    /** Only the statements of honest nodes are watched. */
+    private long grantMicros(int member) {
+        return club.isHonest(member)
+                ? club.member(member).grantMicros
+                : club.nodes
+                        .ledger(member)
+                        .history()
+                        .ledger()
+                        .account(club.peer(member))
+                        .grantMicros();
     }
 
     private void begin(int consumer, int provider, long micros, int length, List<Value> terms) {

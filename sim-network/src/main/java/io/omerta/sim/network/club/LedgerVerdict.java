@@ -241,10 +241,6 @@ final class LedgerVerdict {
     // ---- Plain sums
 
     private void judgeSums() {
-        if (!club.attackers.members().isEmpty()) {
-            expectUntouchedBalances();
-            return;
-        }
         Ledger ledger = history.ledger();
         Map<PeerId, Long> plain = new TreeMap<>(signed.grantsMicros());
         for (Transfer each : signed.transfers()) {
@@ -272,11 +268,7 @@ final class LedgerVerdict {
                 sums,
                 staying.cardinality() < club.count() || club.plan.members().anyMatch(this::hasLostDisk),
                 () -> "accounts are overdrawn by " + credits(debt) + ", although nobody has lost anything");
-        expectUntouchedBalances();
-    }
-
-    /** A debt or a double spend excuses only its own account and that one's payees. */
-    private void expectUntouchedBalances() {
+        // A debt excuses only the debtors and their payees.
         PlainSums.of(history).balancesMicros(this::stays).forEach(this::expectBalance);
     }
 
@@ -294,7 +286,9 @@ final class LedgerVerdict {
         if (!isOffChain && (transfer.outcomes() <= 1 || micros >= transfer.paysMicros())) {
             return transfer;
         }
-        lose(transfer.payee(), Excuse.ABSENT_PAYER, transfer.paysMicros() - micros);
+        if (club.isHonest(club.node(transfer.payer()))) {
+            lose(transfer.payee(), Excuse.ABSENT_PAYER, transfer.paysMicros() - micros);
+        }
         return new Transfer(transfer.origin(), transfer.payee(), micros, micros, transfer.outcomes());
     }
 
@@ -370,7 +364,6 @@ final class LedgerVerdict {
 
     // ---- Attackers
 
-    /** A provider's limits begin anew with each disk. */
     private void judgeSalesToAttackers(int provider) {
         Member member = club.member(provider);
         Map<Long, List<Earnings.Sale>> byDisk = new TreeMap<>();
@@ -395,9 +388,12 @@ final class LedgerVerdict {
             }
         }
         long allowance = ProviderLosses.allowanceMicros(Club.RATE_MICROS, club.plan.calmMinute() * VirtualTime.MINUTE);
+        List<Earnings.Sale> earlier = new ArrayList<>();
+        bounds.held(byDisk.isEmpty() ? 1 : 0);
         for (List<Earnings.Sale> sales : byDisk.values()) {
             ProviderLosses lost = ProviderLosses.of(
-                    sales, history, firm::contains, lock -> false, consumer -> club.memberTrustMicros());
+                    sales, earlier, history, firm::contains, lock -> false, consumer -> club.memberTrustMicros());
+            earlier.addAll(sales);
             attackerGainMicros += lost.unpaid();
             expect(
                     bounds,

@@ -143,7 +143,7 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
     public void noted(String event) {
         kernel.scheduleControl(nowNanos(), event, () -> {});
         if (listener != null) {
-            listener.moved(Fuzzer.MEMBERS_MAX, nowNanos(), nowNanos(), event, "");
+            listener.moved(Fuzzer.MEMBERS_MAX, "moves", nowNanos(), nowNanos(), event, "");
         }
     }
 

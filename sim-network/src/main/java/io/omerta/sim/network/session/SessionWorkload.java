@@ -264,7 +264,7 @@ public final class SessionWorkload implements Workload {
         return population.peer(node);
     }
 
-    /** The ledger of a node as it is now; empty while the node is down. */
+    /** The ledger of an honest node as it is now, or was when the node stopped. */
     public Optional<PeerLedger> ledger(int node) {
         return ledgers.ofHonest(node);
     }

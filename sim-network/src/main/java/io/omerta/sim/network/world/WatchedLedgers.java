@@ -8,9 +8,10 @@ public interface WatchedLedgers {
     interface Listener {
         /**
          * @param node whose move it is
+         * @param role heads its column
          * @param untilNanos as {@code nanos} unless the move lasts
          */
-        void moved(int node, long nanos, long untilNanos, String title, String move);
+        void moved(int node, String role, long nanos, long untilNanos, String title, String move);
 
         void took(Step step);
     }

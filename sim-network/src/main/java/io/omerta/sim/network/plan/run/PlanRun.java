@@ -89,7 +89,7 @@ final class PlanRun {
             long seconds = move.kind() == MoveKind.SPLIT ? move.number("for") : 0;
             String title = "move " + (index + 1) + ": " + move.kind().word()
                     + (move.values().get("name") instanceof String name ? " " + name : "");
-            spectator.moved(arena.nodes(), now, now + TimeUnit.SECONDS.toNanos(seconds), title, move.toYaml());
+            spectator.moved(arena.nodes(), "moves", now, now + TimeUnit.SECONDS.toNanos(seconds), title, move.toYaml());
         }
     }
 

@@ -286,8 +286,10 @@ public final class HistoryAudit {
                 Set<Hash> lost = lostWithDisk.getOrDefault(node, Collections.emptySortedSet());
                 Set<Hash> unjudged = hasRecovered(node, lost) ? Collections.emptySortedSet() : lost;
                 Map<Hash, Long> excused = judgeFirmPayments(node, unjudged, found, nowNanos);
+                List<Earnings.Sale> earlier = new ArrayList<>();
                 for (List<Earnings.Sale> ofOneDisk : byDisk(node, sales.getOrDefault(node, List.of()), unjudged)) {
-                    judgeLosses(node, ofOneDisk, lost, excused, nowNanos);
+                    judgeLosses(node, ofOneDisk, earlier, lost, excused, nowNanos);
+                    earlier.addAll(ofOneDisk);
                 }
                 long micros =
                         excused.values().stream().mapToLong(Long::longValue).sum();
@@ -339,9 +341,15 @@ public final class HistoryAudit {
     }
 
     private void judgeLosses(
-            int provider, List<Earnings.Sale> sales, Set<Hash> lostLocks, Map<Hash, Long> excused, long nowNanos) {
+            int provider,
+            List<Earnings.Sale> sales,
+            List<Earnings.Sale> earlier,
+            Set<Hash> lostLocks,
+            Map<Hash, Long> excused,
+            long nowNanos) {
         ProviderLosses lost = ProviderLosses.of(
                 sales,
+                earlier,
                 history(provider),
                 incomes[provider]::wasFirm,
                 lostLocks::contains,

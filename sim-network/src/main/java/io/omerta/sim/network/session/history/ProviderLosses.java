@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * What one provider's own ledger does not pay of its earnings, in micro-credits.
@@ -34,11 +35,14 @@ public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long
     }
 
     /**
+     * @param sales on one disk, since a provider's limits begin anew with each
+     * @param earlier the sales on its disks before that. The trust that they have earned comes back with their statements.
      * @param wasForgotten whether the provider has lost a disk with a lock
      * @param trustMicros what the provider trusts a consumer for, apart from its firm payments
      */
     public static ProviderLosses of(
             List<Sale> sales,
+            List<Sale> earlier,
             History history,
             Predicate<Hash> wasFirm,
             Predicate<Hash> wasForgotten,
@@ -50,10 +54,17 @@ public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long
         Map<PeerId, Long> lost = new LinkedHashMap<>();
         long firstNanos = Long.MAX_VALUE;
         long lastNanos = 0;
+        Stream.concat(earlier.stream(), sales.stream()).forEach(sale -> {
+            // A lock has earned trust while it was firm, also if it is lost now.
+            boolean isGone = wasFirm.test(sale.lock()) && !history.ledger().counts(sale.lock());
+            paid.merge(
+                    sale.consumer(),
+                    isGone ? sale.earnedMicros() : history.firm().paidMicros(sale.lock()),
+                    Long::sum);
+        });
         for (Sale sale : sales) {
             long micros = history.ledger().paidMicros(sale.lock());
             long missing = Math.max(0, sale.earnedMicros() - micros);
-            paid.merge(sale.consumer(), history.firm().paidMicros(sale.lock()), Long::sum);
             unpaid += missing;
             if (!history.ledger().counts(sale.lock()) && !wasFirm.test(sale.lock())) {
                 lost.merge(sale.consumer(), missing, Long::sum);
