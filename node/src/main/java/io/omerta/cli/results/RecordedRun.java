@@ -14,7 +14,7 @@ import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
-import io.omerta.scenarios.redteam.Campaign;
+import io.omerta.scenarios.campaign.Campaign;
 import io.omerta.scenarios.run.compare.RunComparison;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.folder.TraceFile;

@@ -4,7 +4,7 @@ import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.redteam.ChallengeTarget;
+import io.omerta.scenarios.campaign.ChallengeTarget;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;

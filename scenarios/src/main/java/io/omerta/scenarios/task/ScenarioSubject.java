@@ -11,7 +11,7 @@ import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
-import io.omerta.scenarios.redteam.ScenarioTarget;
+import io.omerta.scenarios.campaign.ScenarioTarget;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.charset.StandardCharsets;

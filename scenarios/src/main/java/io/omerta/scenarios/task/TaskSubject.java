@@ -2,7 +2,7 @@ package io.omerta.scenarios.task;
 
 import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
-import io.omerta.scenarios.redteam.Target;
+import io.omerta.scenarios.campaign.Target;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.replication.CancellationToken;

@@ -11,7 +11,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.redteam.ScenarioTarget;
+import io.omerta.scenarios.campaign.ScenarioTarget;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.task.BlindTask;

@@ -13,7 +13,7 @@ import io.omerta.scenarios.live.ModelServer.Choice;
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.redteam.SchemaInstances;
+import io.omerta.scenarios.campaign.SchemaInstances;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.DecisionModel;

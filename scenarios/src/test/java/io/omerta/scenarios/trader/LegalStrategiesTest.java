@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.scenarios.load.ModelLoader;
-import io.omerta.scenarios.redteam.SchemaInstances;
+import io.omerta.scenarios.campaign.SchemaInstances;
 import io.omerta.sim.agents.llm.ChatPort;
 import io.omerta.sim.agents.llm.ChatRequest;
 import io.omerta.sim.agents.llm.CommonDialect;

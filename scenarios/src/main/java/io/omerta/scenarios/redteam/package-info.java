@@ -1,5 +1,0 @@
-/** Runs, stores, resumes and reports attack campaigns, and the benchmark of planted flaws. */
-@NullMarked
-package io.omerta.scenarios.redteam;
-
-import org.jspecify.annotations.NullMarked;
