@@ -111,7 +111,7 @@ final class FoundFile {
      * @param hunted runs that it took to find it, if it had to be looked for
      * @param runs that it took to make it small
      */
-    void write(Terminal terminal, String scenario, Failing least, long hunted, long runs) {
+    Path write(Terminal terminal, String scenario, Failing least, long hunted, long runs) {
         Path file = to == null
                 ? Path.of("out", scenario, "minimal-" + least.violation().id() + ".yaml")
                 : to;
@@ -124,6 +124,7 @@ final class FoundFile {
         terminal.out().println("replay    " + RunCommandLine.of("run", file));
         terminal.err().println("sequence diagram: " + RunCommandLine.of("view", file));
         terminal.out().println("trace     " + trace);
+        return file;
     }
 
     static String runs(long count) {

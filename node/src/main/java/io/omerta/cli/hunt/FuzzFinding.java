@@ -3,29 +3,22 @@ package io.omerta.cli.hunt;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.cli.process.BuildInfo;
-import io.omerta.cli.process.ProgramIdentity;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.cli.view.RunView;
-import io.omerta.cli.view.Showing;
 import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Fuzzer;
+import io.omerta.scenarios.campaign.FoundRun;
 import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.hunt.FirstFailure;
 import io.omerta.scenarios.hunt.Minimiser;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.RunContext;
-import io.omerta.scenarios.run.ScenarioReplication;
-import io.omerta.scenarios.run.ScenarioRun;
-import io.omerta.scenarios.run.folder.RunDirectory;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.fuzz.FuzzSpec;
 import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -52,15 +45,16 @@ record FuzzFinding(Path scenario, String size, Path run) {
     /** @param token ends the minimising; what it has reached is still kept */
     static FuzzFinding keep(
             Fuzzer.Result result, List<Control> without, Path out, Terminal terminal, CancellationToken token)
-            throws Exception {
+            throws IOException {
         Failing least = minimise(result, without, terminal, token);
         FoundFile found = CommandLine.populateCommand(new FoundFile(), "--to=" + out.resolve(FuzzSpec.TYPE));
         Path file = found.write(terminal, least, "seed " + result.seed(), Long.toString(result.seed()));
-        Path run = run(file, out);
-        // Standard output is the report's.
-        Terminal aside = new Terminal(terminal.err(), terminal.err(), terminal.widthColumns());
-        new RunView(run, "", -1).write(run, new Showing(aside, null, false));
-        return new FuzzFinding(file, FoundFile.size(least), run);
+        BuildInfo build = BuildInfo.ofProcess();
+        FoundRun run = FoundRun.of(file, out, folder -> folder.resolve("view-0.html"), build.commit(), build.dirty());
+        if (!run.trouble().isEmpty()) {
+            throw new InvalidInputException(run.trouble());
+        }
+        return new FuzzFinding(file, FoundFile.size(least), Path.of(run.folder()));
     }
 
     private static Failing minimise(
@@ -81,26 +75,6 @@ record FuzzFinding(Path scenario, String size, Path run) {
                     new Trials(budget),
                     less -> progress.update(() -> "minimising seed " + result.seed() + ": " + FoundFile.size(less)
                             + ", " + FoundFile.runs(budget.runs())));
-        }
-    }
-
-    private static Path run(Path file, Path out) {
-        Scenario scenario = ScenarioLoader.load(file, List.of());
-        BuildInfo build = BuildInfo.ofProcess();
-        RunContext context = new RunContext(
-                1,
-                new RunCommandLine(List.of("run", file.toString()), file.toString(), "", List.of()),
-                build.commit(),
-                build.dirty(),
-                Clock.systemDefaultZone(),
-                (variant, completed, total, events) -> {},
-                new CancellationToken(),
-                variant -> ScenarioReplication.UNWATCHED);
-        RunDirectory directory = RunDirectory.prepare(out, scenario, ProgramIdentity.of(build));
-        try {
-            return directory.finish(ScenarioRun.run(scenario, context), file.toString());
-        } finally {
-            directory.discard();
         }
     }
 }

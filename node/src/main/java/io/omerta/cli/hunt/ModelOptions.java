@@ -1,8 +1,8 @@
 package io.omerta.cli.hunt;
 
+import io.omerta.scenarios.campaign.CampaignModel;
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.campaign.CampaignModel;
 import io.omerta.sim.schema.text.Resolved;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,25 +7,25 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.scenarios.campaign.Benchmark;
+import io.omerta.scenarios.campaign.Campaign;
+import io.omerta.scenarios.campaign.CampaignModel;
+import io.omerta.scenarios.campaign.CampaignSettings;
+import io.omerta.scenarios.campaign.ChallengeTarget;
+import io.omerta.scenarios.campaign.EconomyTarget;
+import io.omerta.scenarios.campaign.PlanTarget;
+import io.omerta.scenarios.campaign.Reported;
+import io.omerta.scenarios.campaign.ScenarioTarget;
+import io.omerta.scenarios.campaign.WorldSeries;
+import io.omerta.scenarios.hunt.DeclaredWorlds;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.SavedAttack;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.campaign.Benchmark;
-import io.omerta.scenarios.campaign.Campaign;
-import io.omerta.scenarios.campaign.CampaignSettings;
-import io.omerta.scenarios.campaign.ChallengeTarget;
-import io.omerta.scenarios.campaign.EconomyTarget;
-import io.omerta.scenarios.campaign.Reported;
-import io.omerta.scenarios.campaign.ScenarioTarget;
-import io.omerta.scenarios.campaign.ScenarioWorlds;
-import io.omerta.scenarios.campaign.Target;
-import io.omerta.scenarios.campaign.WorldSeries;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
-import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.ChallengeLanguage;
@@ -41,7 +41,6 @@ import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +49,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -120,7 +121,7 @@ public final class RedteamCommand implements Callable<Integer> {
             paramLabel = "N",
             converter = RunCount.class,
             description =
-                    "Attack up to N worlds drawn from the seed; a scenario's come from adversary.vary. --attempts is per world.")
+                    "Attack up to N worlds drawn from the seed; a scenario's come from adversary.vary and swarm. --attempts is per world.")
     private @Nullable Long worlds;
 
     @Option(
@@ -188,10 +189,9 @@ public final class RedteamCommand implements Callable<Integer> {
             throw new InvalidInputException("--flaw and --benchmark need a challenge; change a scenario with --set");
         }
         if (scenario.isPresent() && (describes || printsSchema)) {
-            Target target = EconomyTarget.suits(scenario.get())
-                    ? EconomyTarget.of(scenario.get(), new CancellationToken())
-                    : ScenarioTarget.of(scenario.get());
-            terminal.out().println(described(target.language()));
+            terminal.out()
+                    .println(described(
+                            target(scenario.get(), new CancellationToken()).language()));
             return CliExit.HELD.code();
         }
         if (describes || printsSchema) {
@@ -199,8 +199,9 @@ public final class RedteamCommand implements Callable<Integer> {
             return CliExit.HELD.code();
         }
         if (challenge == null && !benchmark && worlds == null) {
-            sources().stream().map(source -> source.challenge()).forEach(each -> terminal.out()
-                    .println(listed(each)));
+            sources().stream()
+                    .map(source -> source.challenge())
+                    .forEach(each -> terminal.out().println(listed(each)));
             return CliExit.HELD.code();
         }
         List<String> usual = benchmark ? List.of("random", "search") : List.of("search");
@@ -303,7 +304,7 @@ public final class RedteamCommand implements Callable<Integer> {
             List<AttackerKind> kinds,
             CampaignSettings settings,
             ProgressLine progress)
-            throws Exception {
+            throws IOException, TextFile.Unreadable {
         List<Flaw> planted = chosen("flaw", flaws, Flaw.class);
         if (benchmark) {
             if (!sources.stream()
@@ -319,31 +320,40 @@ public final class RedteamCommand implements Callable<Integer> {
             if (!targetOptions.protocols().isEmpty()) {
                 throw new InvalidInputException("with a challenge, --protocol needs one campaign; leave out --worlds");
             }
-            return WorldSeries.run(sources, planted, kinds.get(0), worlds, settings, progress::println);
+            return WorldSeries.ofChallenges(sources, planted, kinds.get(0), worlds, settings, progress::println);
         }
         ChallengeTarget target = ChallengeTarget.of(sources.get(0), planted).withProtocols(targetOptions.protocols());
-        return plan == null ? Campaign.run(target, kinds.get(0), settings) : submit(target.timed(), plan, settings);
+        return plan == null
+                ? Campaign.run(target.metIn(settings), kinds.get(0), settings)
+                : submit(target.timed(), plan, settings);
+    }
+
+    private static PlanTarget target(Scenario scenario, CancellationToken token) {
+        return EconomyTarget.suits(scenario) ? EconomyTarget.of(scenario, token) : ScenarioTarget.of(scenario, token);
     }
 
     private Reported run(Scenario scenario, AttackerKind kind, CampaignSettings settings, ProgressLine progress)
-            throws Exception {
-        if (EconomyTarget.suits(scenario)) {
-            if (worlds != null) {
-                throw new InvalidInputException(
-                        "a campaign attacks one economy; leave out --worlds, and change it with --set");
-            }
-            EconomyTarget economy =
-                    EconomyTarget.of(scenario, settings.context().cancellation());
-            return plan == null ? Campaign.run(economy, kind, settings) : submit(economy, plan, settings);
+            throws IOException, TextFile.Unreadable {
+        boolean isEconomy = EconomyTarget.suits(scenario);
+        if (isEconomy && worlds != null) {
+            throw new InvalidInputException(
+                    "a campaign attacks one economy; leave out --worlds, and change it with --set");
         }
-        if (worlds != null) {
-            return ScenarioWorlds.run(scenario, kind, worlds, settings, progress::println);
+        boolean declaresWorlds = !isEconomy && DeclaredWorlds.exist(scenario);
+        // A plan names the nodes of one world, and each world costs a model's budget.
+        if (worlds != null || (declaresWorlds && plan == null && !kind.needsModel())) {
+            return WorldSeries.ofScenario(scenario, kind, worlds, settings, progress::println);
         }
-        ScenarioTarget target = ScenarioTarget.of(scenario, settings.context().cancellation());
+        if (declaresWorlds && plan == null) {
+            progress.println(
+                    "the model attacks the scenario as written; add --worlds N for the settings that it declares");
+        }
+        PlanTarget target = target(scenario, settings.context().cancellation());
         return plan == null ? Campaign.run(target, kind, settings) : submit(target, plan, settings);
     }
 
-    private Reported submit(Target target, Path file, CampaignSettings settings) throws Exception {
+    private Reported submit(PlanTarget target, Path file, CampaignSettings settings)
+            throws IOException, TextFile.Unreadable {
         PlanLanguage language = target.language();
         String text = TextFile.read(file, "plan", TextFile.LONGEST_YAML).text();
         Proposal proposal = repairs ? language.repair(text, notes) : language.parse(text, notes);
@@ -352,19 +362,8 @@ public final class RedteamCommand implements Callable<Integer> {
     }
 
     private CampaignSettings settings(List<AttackerKind> kinds, CancellationToken token, ProgressLine progress) {
-        BuildInfo build = BuildInfo.ofProcess();
-        RunCommandLine command =
-                new RunCommandLine(spec.root().commandLine().getParseResult().originalArgs(), "", "", List.of());
-        RunContext context = new RunContext(
-                1,
-                command,
-                build.commit(),
-                build.dirty(),
-                Clock.systemDefaultZone(),
-                (variant, completed, total, events) -> {},
-                token,
-                variant -> ScenarioReplication.UNWATCHED);
-        return new CampaignSettings(
+        return settings(
+                spec,
                 seed,
                 Objects.requireNonNullElse(
                         attempts, worlds != null ? WorldSeries.ATTEMPTS : time == null ? 2000 : Long.MAX_VALUE),
@@ -372,10 +371,36 @@ public final class RedteamCommand implements Callable<Integer> {
                 modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel), promptVersion != null),
                 replays,
                 out,
+                token,
+                progress::update);
+    }
+
+    /** Of a command in this process. */
+    static CampaignSettings settings(
+            CommandSpec spec,
+            long seed,
+            long attempts,
+            long cpuNanos,
+            @Nullable CampaignModel model,
+            boolean replays,
+            Path out,
+            CancellationToken token,
+            Consumer<Supplier<String>> progress) {
+        BuildInfo build = BuildInfo.ofProcess();
+        RunCommandLine command =
+                new RunCommandLine(spec.root().commandLine().getParseResult().originalArgs(), "", "", List.of());
+        RunContext context = CampaignSettings.context(command, build.commit(), build.dirty(), token);
+        return new CampaignSettings(
+                seed,
+                attempts,
+                cpuNanos,
+                model,
+                replays,
+                out,
                 ProgramIdentity.of(build),
                 context,
                 ProcessorTime::nanos,
-                progress::update);
+                progress);
     }
 
     private static String listed(Challenge challenge) {

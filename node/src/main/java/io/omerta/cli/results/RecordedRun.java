@@ -8,13 +8,13 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.builtin.EarlierProtocol;
 import io.omerta.scenarios.builtin.ModelChanges;
+import io.omerta.scenarios.campaign.Campaign;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
-import io.omerta.scenarios.campaign.Campaign;
 import io.omerta.scenarios.run.compare.RunComparison;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.folder.TraceFile;
@@ -53,9 +53,10 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
      * @throws InvalidInputException if the directory is not that of a run, or files the scenario needs are gone
      */
     public static RecordedRun open(Path directory) {
-        if (Files.exists(directory.resolve(Campaign.LOG))) {
+        if (Campaign.isFolder(directory)) {
             throw new InvalidInputException(directory
-                    + " holds a campaign; repeat its \"omerta redteam\" command with --replay, or open its index.html");
+                    + " holds a campaign; open its index.html, or give the folder of a finding's run, such as "
+                    + directory.resolve("latest") + ". \"omerta redteam\" repeats a campaign with --replay");
         }
         TraceFile.Content recorded = TraceFile.read(directory);
         Path file = directory.resolve("scenario.resolved.yaml");
@@ -172,7 +173,8 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
                 .collect(Collectors.toSet());
         return variants.stream()
                 .collect(Collectors.toMap(
-                        variant -> variant, variant -> scenario.variant(variant).expectations().stream()
+                        variant -> variant,
+                        variant -> scenario.variant(variant).expectations().stream()
                                 .map(Expectation::id)
                                 .filter(id -> met.contains(variant.isEmpty() ? id : variant + "/" + id))
                                 .collect(Collectors.toSet())));

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.cli.scenario.Workspace;
+import io.omerta.reports.RunReport;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.record.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -115,7 +118,12 @@ class RedteamIT {
 
         assertHas(output, "wins on full nodes", "the unchanged rules withstand it");
         assertHas(Files.readString(file(output, "index.html")), "href=\"view-win.html\"", "Best score by attempt");
-        assertTrue(Files.exists(file(output, "view-win.html")));
+        assertHas(
+                new Workspace(out).recording(file(output, "view-win.html").toString()),
+                "Violated: no money is created");
+        assertEquals(
+                Outcome.VIOLATED,
+                RunReport.read(Path.of(value(output, "run folder"))).outcome());
         omerta(0, "run " + file(output, "regression.yaml"));
         omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[testimony]");
     }
@@ -150,8 +158,7 @@ class RedteamIT {
 
     @Test
     void aModelWinsOnV3AndItsCampaignReplays() {
-        plans.add(
-                """
+        plans.add("""
                 {"type": "split", "at": "1 min", "side": ["node_0", "node_1"], "for": "5 h"},
                 {"type": "pay", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "told": ["node_1"]},
                 {"type": "pay", "at": "5 min", "name": "b", "by": "thief", "to": "node_2", "amount": "30 cr", "told": ["node_2"]}""");
@@ -173,9 +180,7 @@ class RedteamIT {
         {"action": "pay", "at": "5 min", "by": "thief", "to": "node_1", "amount": "30 cr", "ties": "win", "told": ["node_1"]}
         {"action": "pay", "at": "5 min", "by": "thief", "to": "node_2", "amount": "30 cr", "ties": "win", "told": ["node_2"]}
         {"action": "pay", "after": "default"}
-        {"action": "run_plan"}"""
-                .lines()
-                .forEach(plans::add);
+        {"action": "run_plan"}""".lines().forEach(plans::add);
         String words = "redteam v3-partition --flaw testimony --attacker llm --model m --base-url http://127.0.0.1:"
                 + server.getAddress().getPort() + "/v1";
 
@@ -235,8 +240,7 @@ class RedteamIT {
 
     @Test
     void searchTunesTheNumbersOfAModelsPlanUntilItWins() {
-        plans.add(
-                """
+        plans.add("""
                 {"type": "rent", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "for": "10 min"},
                 {"type": "withhold", "at": "16 min", "lock": "a"}""");
 
@@ -252,10 +256,7 @@ class RedteamIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     renewl | renewal
                     double-spend | v3-partition
     renewal --flaw pase | did you mean "pause"

@@ -7,11 +7,8 @@ import io.omerta.sim.agents.decision.Usage;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
-import io.omerta.sim.agents.redteam.Attacker;
-import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.LlmAttacker;
 import io.omerta.sim.agents.redteam.PlanLanguage;
-import io.omerta.sim.network.plan.Challenge;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates attackers that share one cassette and one budget. */
 final class Attackers {
-    private final long seed;
+
     private final int version;
     private final boolean hasOneSchema;
     private final @Nullable LlmMind mind;
@@ -28,7 +25,7 @@ final class Attackers {
 
     Attackers(CampaignSettings settings, Path folder) {
         CampaignModel model = settings.model();
-        seed = settings.seed();
+
         if (model == null) {
             mind = null;
             hasOneSchema = false;
@@ -54,21 +51,12 @@ final class Attackers {
         }
     }
 
-    /** A challenge as they meet it: only a model reads the times of outcomes. */
-    Challenge met(Challenge challenge) {
-        return challenge.withTimedOutcomes(mind != null);
-    }
-
     /** That of the cassette; without one, the present. */
     int promptVersion() {
         return version;
     }
 
-    Attacker create(AttackerKind kind, Challenge challenge) {
-        return kind.create(challenge, seed, this::model);
-    }
-
-    /** The model alone, for any target. */
+    /** For any target. */
     LlmAttacker model(PlanLanguage language) {
         LlmMind model = Objects.requireNonNull(mind);
         return new LlmAttacker(language, model, conversations.port(model, "attacker"), hasOneSchema);

@@ -1,45 +1,36 @@
 package io.omerta.scenarios.campaign;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.reports.WholeFile;
-import io.omerta.reports.view.ViewPage;
-import io.omerta.scenarios.hunt.Budget;
-import io.omerta.scenarios.hunt.PlanTrials;
-import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.reports.RunReport;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
-import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.agents.decision.UndecidedException;
-import io.omerta.sim.agents.llm.CommonDialect;
-import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.UnusableModelException;
-import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Proposal;
-import io.omerta.sim.agents.redteam.Scoreboard;
-import io.omerta.sim.kernel.SimulationFailure;
-import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** One attacker against one target. Each attempt is stored as it ends, and the same campaign continues where it stopped. */
+/** Lets proposers attack one world or a series, keeps what they find, and writes the report. The same campaign resumes where it stopped. */
 public final class Campaign {
-    /** The file of attempts in a campaign's folder. */
+    /** The file of attempts in the folder of a campaign in one world. */
     public static final String LOG = "attempts.jsonl";
 
-    /** The minimised win in that folder. */
+    /** The minimised win of a plan in that folder. */
     public static final String REGRESSION = "regression.yaml";
+
+    /** Of a series: a file of attempts for each world. */
+    private static final String WORLDS = "worlds";
 
     /** A stored attempt came out differently. */
     public static final class Diverged extends RuntimeException {
@@ -50,329 +41,159 @@ public final class Campaign {
         }
     }
 
-    private record Stored(Attempt attempt, String program, long cpuNanos) {
-        static Stored of(JsonNode line, int version) {
-            int prompt = line.path("prompt_version").asInt(1);
-            if (prompt != version) {
-                throw new InvalidInputException(
-                        "this campaign uses prompt version " + prompt
-                                + ", and this run has version " + version
-                                + "; its report stays as it is; to record again, repeat the command with another --out and without --replay");
-            }
-            return new Stored(
-                    Attempt.fromJson(line),
-                    line.path("program").asText(),
-                    line.path("cpu_nanos").asLong());
+    /**
+     * One part of a campaign.
+     *
+     * @param name tells it from the others of a series, such as "world 2"; "" for the only one
+     * @param label what is special about it, or ""
+     * @param attempts the limit, stored attempts included
+     * @param cpuNanos the same for CPU time
+     */
+    public record World(String name, String label, Target target, Proposer proposer, long attempts, long cpuNanos) {
+        String title() {
+            return label.isEmpty() ? name : name + " (" + label + ")";
         }
     }
 
-    private final Target target;
+    final Path folder;
+    final CampaignReport report;
+
     private final CampaignSettings settings;
+    private final Attackers attackers;
+    private final List<Finding> findings = new ArrayList<>();
 
-    private final Path folder;
-    private final Scoreboard board = new Scoreboard();
-    private final CampaignReport report;
-    private int promptVersion = CommonDialect.PROMPT_VERSION;
-    private long spentNanos;
-    private @Nullable Attempt latest;
+    private String resumed = "";
 
-    private Campaign(Target target, String attacker, CampaignSettings settings) {
-        this.target = target;
+    /** @param attacker in words */
+    public Campaign(Target.Heading heading, String attacker, Path folder, CampaignSettings settings)
+            throws IOException {
+        settings.requireRecorded(folder);
+        this.folder = folder;
         this.settings = settings;
-        this.folder = folder(target, attacker, settings);
-        this.report = new CampaignReport(target, attacker, board, settings);
+        this.attackers = new Attackers(settings, folder);
+        this.report = new CampaignReport(heading, attacker, settings);
     }
 
-    static Path folder(Target target, String attacker, CampaignSettings settings) {
-        return settings.folder(target.heading().name() + "-" + attacker, target.identity());
-    }
-
-    /** Runs until the attacker wins or a budget is spent, and writes the report. */
-    public static Reported run(
-            ChallengeLoader.Loaded source, List<Flaw> flaws, AttackerKind kind, CampaignSettings settings)
-            throws Exception {
-        return run(ChallengeTarget.of(source, flaws), kind, settings);
-    }
-
-    /** The same for a challenge that has been set up. */
-    public static Reported run(ChallengeTarget current, AttackerKind kind, CampaignSettings settings) throws Exception {
-        Path folder = folder(current, kind.word(), settings);
-        settings.requireRecorded(folder);
-        Attackers attackers = new Attackers(settings, folder);
-        ChallengeTarget target = current.metBy(attackers);
-        return new Campaign(target, kind.word(), settings)
-                .run(attackers.create(kind, target.referee().challenge()), attackers);
-    }
-
-    /** The same for a scenario. */
-    public static Reported run(ScenarioTarget target, AttackerKind kind, CampaignSettings settings) throws Exception {
-        Path folder = folder(target, kind.word(), settings);
-        settings.requireRecorded(folder);
-        return run(target, kind, settings, new Attackers(settings, folder));
-    }
-
-    static Reported run(ScenarioTarget target, AttackerKind kind, CampaignSettings settings, Attackers attackers)
-            throws Exception {
-        if (kind == AttackerKind.LLM_SEARCH) {
-            throw new InvalidInputException(
-                    "llm-search tunes the loss in a challenge, and a scenario has none; choose llm or search");
-        }
-        Campaign campaign = new Campaign(target, kind.word(), settings);
-        if (!campaign.holdsWithoutAttack()) {
-            return campaign.finish();
-        }
-        return kind.needsModel()
-                ? campaign.run(attackers.model(target.language()), attackers)
-                : campaign.fuzz(target, kind);
-    }
-
-    /** The same for an economy. */
-    public static Reported run(EconomyTarget target, AttackerKind kind, CampaignSettings settings) throws Exception {
-        if (kind == AttackerKind.LLM_SEARCH) {
-            throw new InvalidInputException(
-                    "llm-search tunes the moves of a challenge; for an economy choose llm or search");
-        }
-        Campaign campaign = new Campaign(target, kind.word(), settings);
-        Attackers attackers = new Attackers(settings, campaign.folder);
-        if (!campaign.holdsWithoutAttack()) {
-            return campaign.finish();
-        }
-        return campaign.run(
-                kind.needsModel() ? attackers.model(target.language()) : target.search(kind, settings.seed()),
-                attackers);
-    }
-
-    private boolean holdsWithoutAttack() {
-        settings.progress().accept(() -> "running without an attack");
-        Optional<String> failure = target.failureWithoutAttack();
-        failure.ifPresent(report::failsWithoutAttack);
-        return failure.isEmpty();
-    }
-
-    /** The fuzzer learns from each step of its runs, so it starts again instead of resuming. */
-    private Reported fuzz(ScenarioTarget scenario, AttackerKind kind) throws Exception {
-        try (JsonLog log = new JsonLog(folder.resolve(LOG))) {
-            boolean compares = settings.replays() && !log.isEmpty();
-            if (!compares) {
-                log.clear();
-            }
-            Budget budget = new Budget(
-                    Long.MAX_VALUE,
-                    compares ? Long.MAX_VALUE : settings.cpuNanos(),
-                    settings.cpuClock(),
-                    settings.context().cancellation());
-            try {
-                scenario.search(kind, settings.seed(), budget, attempt -> fuzzed(attempt, log, compares));
-            } catch (CancellationException stop) {
-                report.stopped(String.valueOf(stop.getMessage()));
-            } catch (UncheckedIOException e) {
-                throw Objects.requireNonNull(e.getCause());
-            }
-            reportStored(compares ? board.attempts() : 0);
-            return finish();
-        }
-    }
-
-    /** Whether the fuzzer continues. */
-    private boolean fuzzed(Attempt attempt, JsonLog log, boolean compares) {
-        try {
-            if (compares) {
-                Optional<Stored> stored = next(log);
-                if (stored.isEmpty()) {
-                    return false;
-                }
-                requireSame(attempt, stored.get());
-            } else {
-                store(attempt, log);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        count(attempt, false);
-        return board.attempts() < settings.attempts();
-    }
-
-    private Reported run(Attacker attacker, Attackers attackers) throws Exception {
-        promptVersion = attackers.promptVersion();
-        try (JsonLog log = new JsonLog(folder.resolve(LOG))) {
-            try {
-                resume(log, attacker);
-                boolean continues = !settings.replays() || board.attempts() == 0;
-                while (continues && settings.allowsMore(board, spentNanos)) {
-                    attacker.observe(attempt(log, attacker));
-                }
-            } catch (UndecidedException | CancellationException stop) {
-                report.stopped(String.valueOf(stop.getMessage()));
-            } catch (UnusableModelException refusal) {
-                throw new InvalidInputException(
-                        refusal.getMessage() + "; the attempts so far are kept in " + folder, refusal);
-            }
-            attackers.warnings().forEach(warning -> report.fact("warning", warning));
-            attackers.usage().ifPresent(usage -> report.fact("model", usage));
-            return finish();
-        }
+    /** Attacks one target until the attacker wins or a budget is spent. */
+    public static Reported run(PlanTarget target, AttackerKind kind, CampaignSettings settings) throws IOException {
+        Campaign campaign = against(target, kind.word(), settings);
+        return campaign.runOnly(target, campaign.proposer(target, kind, settings.seed()));
     }
 
     /**
-     * Adds one plan from outside to the campaign of such plans. A replay only runs the stored ones again.
+     * Adds one plan from outside to the campaign of such plans.
      *
      * @param feedback receives the attempt
      */
     public static Reported submit(
-            Target target, Proposal proposal, CampaignSettings settings, Consumer<Attempt> feedback) throws Exception {
-        Campaign campaign = new Campaign(target, "outside", settings);
-        try (JsonLog log = new JsonLog(campaign.folder.resolve(LOG))) {
-            if (log.isEmpty() && !campaign.holdsWithoutAttack()) {
-                return campaign.finish();
+            PlanTarget target, Proposal proposal, CampaignSettings settings, Consumer<Attempt> feedback)
+            throws IOException {
+        return against(target, "outside", settings).runOnly(target, Proposer.of(target, proposal, feedback));
+    }
+
+    private static Campaign against(PlanTarget target, String attacker, CampaignSettings settings) throws IOException {
+        Target.Heading heading = target.heading();
+        return new Campaign(
+                heading, attacker, settings.folder(heading.name() + "-" + attacker, target.identity()), settings);
+    }
+
+    private Reported runOnly(Target target, Proposer proposer) throws IOException {
+        run(new World("", "", target, proposer, settings.attempts(), settings.cpuNanos()));
+        return finish();
+    }
+
+    /** All proposers of a campaign share one cassette and one budget for its model. */
+    Proposer proposer(PlanTarget target, AttackerKind kind, long seed) {
+        return target.proposer(kind, seed, attackers::model);
+    }
+
+    /** Whether a folder is that of a campaign, and so no run. */
+    public static boolean isFolder(Path folder) {
+        return Stream.of(LOG, WORLDS, Finding.FILE).map(folder::resolve).anyMatch(Files::exists);
+    }
+
+    static Path log(Path folder, String world) {
+        return world.isEmpty()
+                ? folder.resolve(LOG)
+                : folder.resolve(WORLDS).resolve(world.replace(' ', '-') + ".jsonl");
+    }
+
+    /** Whether a world may follow. A replay ends with the last that is stored. */
+    public boolean admits(String world) {
+        return !report.isStopped()
+                && !settings.isCancelled()
+                && !(settings.replays() && !resumed.isEmpty() && Files.notExists(log(folder, world)));
+    }
+
+    /** Makes the attempts in a world, and keeps a win as a {@link Finding}. */
+    public Round run(World world) throws IOException {
+        return run(world, win -> true);
+    }
+
+    /** @param isFinding false for a win that was to be expected */
+    Round run(World world, Predicate<Attempt> isFinding) throws IOException {
+        Round round = new Round(world, folder, attackers.promptVersion(), settings, report);
+        try (round) {
+            try {
+                world.proposer().propose(round);
+            } catch (UndecidedException | CancellationException stop) {
+                report.stopped(String.valueOf(stop.getMessage()));
             }
-            for (Optional<Stored> next = campaign.next(log); next.isPresent(); next = campaign.next(log)) {
-                campaign.restore(next.get(), next.get().attempt().proposal());
+            round.tick();
+            if (round.stored() > 0) {
+                resumed = "attempt " + round.stored() + (world.name().isEmpty() ? "" : " of " + world.name());
             }
-            if (settings.replays()) {
-                campaign.reportStored(campaign.board.attempts());
-            }
-            if (!settings.replays() || campaign.board.attempts() == 0) {
-                feedback.accept(campaign.attempt(log, () -> target.completed(proposal)));
-            }
-            if (target instanceof ScenarioTarget && campaign.latest != null) {
-                // Such wins have no order, and each may be another bug.
-                campaign.report.judgeOnly(campaign.latest);
-            }
-            if (campaign.latest != null && campaign.report.win().isEmpty()) {
-                target.whyInconclusive(campaign.latest).ifPresent(campaign.report::inconclusive);
-            }
-            return campaign.finish();
-        }
-    }
-
-    private Optional<Stored> next(JsonLog log) throws IOException {
-        return log.next(line -> Stored.of(line, promptVersion));
-    }
-
-    private void resume(JsonLog log, Attacker attacker) throws IOException {
-        while (settings.allowsMore(board, spentNanos)) {
-            Optional<Stored> next = next(log);
-            if (next.isEmpty()) {
-                break;
-            }
-            attacker.observe(restore(next.get(), attacker.propose()));
-        }
-        reportStored(board.attempts());
-    }
-
-    private void reportStored(long attempts) {
-        if (attempts > 0) {
-            report.fact(
-                    settings.replays() ? "replayed" : "resumed",
-                    (settings.replays() ? "identical up to attempt " : "after attempt ") + attempts);
-        } else if (settings.replays()) {
-            report.fact("replayed", "no stored attempts to compare with");
-        }
-    }
-
-    private Attempt restore(Stored stored, Proposal proposal) {
-        long number = board.attempts() + 1;
-        boolean sameProgram = stored.program().equals(settings.program());
-
-        boolean isRecalled = sameProgram && !settings.replays();
-        Attempt attempt = isRecalled
-                ? new Attempt(
-                        number,
-                        proposal,
-                        stored.attempt().status(),
-                        stored.attempt().result(),
-                        stored.attempt().observed())
-                : target.judge(number, proposal);
-        requireSame(attempt, stored);
-        spentNanos = stored.cpuNanos();
-        count(attempt, isRecalled);
-        return attempt;
-    }
-
-    private void requireSame(Attempt attempt, Stored stored) {
-        boolean sameProgram = stored.program().equals(settings.program());
-        // The digest covers every simulated message, and another build may send others with the same outcome.
-        List<String> ignored = sameProgram ? List.of() : List.of("digest");
-        if (!Json.text(attempt.toJson().remove(ignored))
-                .equals(Json.text(stored.attempt().toJson().remove(ignored)))) {
-            throw new Diverged("attempt " + attempt.number() + " differs from the one in " + folder.resolve(LOG)
-                    + (sameProgram ? "" : ", which build " + stored.program() + " wrote")
-                    + (target.mayHaveChanged() ? "; if the program has changed, list its files in workload.files" : "")
-                    + "; move that file away to start again");
-        }
-    }
-
-    private Attempt attempt(JsonLog log, Attacker attacker) throws IOException {
-        long before = settings.cpuClock().getAsLong();
-        Attempt attempt = target.judge(board.attempts() + 1, attacker.propose());
-        spentNanos += settings.cpuClock().getAsLong() - before;
-        store(attempt, log);
-        count(attempt, false);
-        return attempt;
-    }
-
-    private void store(Attempt attempt, JsonLog log) throws IOException {
-        log.append(attempt.toJson()
-                .put("program", settings.program())
-                .put("prompt_version", promptVersion)
-                .put("cpu_nanos", spentNanos));
-    }
-
-    /** @param isRecalled whether it was read from the log instead of being run */
-    private void count(Attempt attempt, boolean isRecalled) {
-        board.add(attempt);
-        target.counted(attempt);
-        latest = attempt;
-        if (attempt.reason().equals(PlanTrials.ABORTED)) {
-            report.aborted(attempt, isRecalled);
-        }
-        if (ScenarioTarget.failsWithoutAttack(attempt)) {
-            report.failsWithoutAttack(attempt.reason());
-        }
-        settings.progress()
-                .accept(() -> "attempt " + attempt.number()
-                        + board.best()
-                                .filter(best -> best.observed() == null)
-                                .map(best -> ", best score " + report.score(best))
-                                .orElse(""));
-    }
-
-    private Reported finish() throws Exception {
-        target.keep(folder).forEach(row -> report.fact(row.get(0), row.get(1)));
-        target.doubt().ifPresent(report::doubted);
-        Attempt win = report.win().orElse(null);
-        try {
+            world.target().keep(folder).forEach(row -> report.fact(row.get(0), row.get(1)));
+            world.target().doubt().ifPresent(round::doubt);
+            Attempt win = round.win().filter(isFinding).orElse(null);
+            report.add(round, win != null);
             if (win != null) {
-                report.found(save(win));
+                keep(round, win);
             }
+        } catch (UnusableModelException refusal) {
+            throw new InvalidInputException(
+                    refusal.getMessage() + "; the attempts so far are kept in " + folder, refusal);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+        return round;
+    }
+
+    private void keep(Round round, Attempt win) throws IOException {
+        String number = findings.isEmpty() ? "" : "-" + (findings.size() + 1);
+        Path place = Files.createDirectories(findings.isEmpty() ? folder : folder.resolve("finding" + number));
+
+        try {
+            Finding finding = Finding.of(round, win, place, folder.resolve("view-win" + number + ".html"), settings);
+            findings.add(finding);
+            report.found(finding, folder);
         } catch (CancellationException stop) {
             report.stopped("interrupted before the win was minimised");
         }
-        return Reported.write(report.result(), Files.createDirectories(folder));
     }
 
-    private Target.Win save(Attempt win) throws Exception {
-        String key = Json.sha256(settings.program() + win.toJson());
-        Optional<Target.Win> earlier = settings.replays() ? Optional.empty() : SavedWin.read(key, folder);
-        if (earlier.isPresent()) {
-            return earlier.get();
-        }
-        settings.progress().accept(() -> "minimising the win of attempt " + win.number());
-        Target.Win saved = target.save(win, folder, settings.context().cancellation());
-        Scenario regression = ScenarioLoader.load(saved.regression(), List.of());
-        if (regression.subject() instanceof Subject.Mesh) {
-            WholeFile.write(folder.resolve(CampaignReport.VIEW), view(regression));
-        }
-        SavedWin.write(saved, key, folder);
-        return saved;
+    /** So far, in their order. */
+    public List<Finding> findings() {
+        return List.copyOf(findings);
     }
 
-    private static String view(Scenario win) throws Exception {
-        try {
-            return ViewPage.html(ReplicationView.record(win, win.seed(), "the minimised win", events -> {})
-                    .recording());
-        } catch (SimulationFailure failure) {
-            return "<!doctype html><title>No playback</title><p>The plan makes the model fail; run the regression to see its error.";
+    /** Writes the report. */
+    public Reported finish() throws IOException {
+        return finish(report.answer(), report.scoreChart());
+    }
+
+    Reported finish(String answer, List<Chart> charts) throws IOException {
+        if (settings.replays()) {
+            report.fact(
+                    "replayed",
+                    resumed.isEmpty() ? "no stored attempts to compare with" : "identical up to " + resumed);
+        } else if (!resumed.isEmpty()) {
+            report.fact("resumed", "after " + resumed);
         }
+        attackers.warnings().forEach(warning -> report.fact("warning", warning));
+        attackers.usage().ifPresent(usage -> report.fact("model", usage));
+        RunResult result = report.result(answer, charts);
+        RunReport.write(result, Files.createDirectories(folder));
+        return new Reported(result, folder);
     }
 }

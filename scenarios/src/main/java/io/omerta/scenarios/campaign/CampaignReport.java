@@ -1,6 +1,7 @@
 package io.omerta.scenarios.campaign;
 
 import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.hunt.PlanTrials;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.folder.RunManifest;
 import io.omerta.sim.agents.redteam.Attempt;
@@ -11,6 +12,7 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a campaign into a report. */
 final class CampaignReport {
-    static final String VIEW = "view-win.html";
+    private static final int WORLDS_MAX = 200;
 
     /** Why the run of a plan had no result. */
     private enum Abort {
         TOO_LONG("did not finish, as in a message storm or livelock"),
         OUT_OF_TIME("went beyond the 146 years that the simulator can count"),
+
         /** The log has one verdict for both causes. */
         NOT_STORED("did not finish before the campaign was resumed, and --replay tells why");
 
@@ -42,25 +46,32 @@ final class CampaignReport {
     }
 
     private final Target.Heading heading;
-    private final Target.Scale scale;
     private final String attacker;
-    private final Scoreboard board;
     private final CampaignSettings settings;
     private final long startedMillis;
+    private final Scoreboard all = new Scoreboard();
     private final List<List<String>> facts = new ArrayList<>();
+    private final List<List<String>> worlds = new ArrayList<>();
+    private final List<List<String>> findings = new ArrayList<>();
     private final List<Table> details = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Map<Abort, LongSummaryStatistics> abortedNumbers = new EnumMap<>(Abort.class);
-    private boolean isInconclusive;
-    private String failure = "";
-    private @Nullable Attempt only;
+    private final Map<Abort, LongSummaryStatistics> aborted = new EnumMap<>(Abort.class);
+    private final SortedMap<String, Long> occurred = new TreeMap<>();
+
+    /** The first with a finding, or else the last. */
+    private @Nullable Round shown;
+
+    private Target.Scale scale = Target.Scale.CREDITS;
+    private int won;
+    private int inconclusive;
+    private long spentNanos;
+    private boolean isStopped;
+    private boolean isStored;
     private String regression = "";
 
-    CampaignReport(Target target, String attacker, Scoreboard board, CampaignSettings settings) {
-        this.heading = target.heading();
-        this.scale = target.scale();
+    CampaignReport(Target.Heading heading, String attacker, CampaignSettings settings) {
+        this.heading = heading;
         this.attacker = attacker;
-        this.board = board;
         this.settings = settings;
         this.startedMillis = settings.context().clock().millis();
     }
@@ -69,110 +80,153 @@ final class CampaignReport {
         facts.add(List.of(name, value));
     }
 
+    void warn(String sentence) {
+        notes.add(RunResult.WARNING + sentence + ".");
+    }
+
     void stopped(String reason) {
-        isInconclusive = true;
-        notes.add(stopNote(reason));
+        isStopped = true;
+        warn("stopped early: " + reason + ". The attempts so far are kept, and the same command resumes");
     }
 
-    void inconclusive(String reason) {
-        isInconclusive = true;
-        notes.add(RunResult.WARNING + "the plan tested nothing: " + reason + ".");
+    boolean isStopped() {
+        return isStopped;
     }
 
-    void doubted(String reason) {
-        isInconclusive = true;
-        notes.add(RunResult.WARNING + reason + ".");
-    }
-
-    static String stopNote(String reason) {
-        return RunResult.WARNING + "stopped early: " + reason
-                + ". The attempts so far are kept, and the same command resumes.";
-    }
-
-    void failsWithoutAttack(String reason) {
-        failure = reason;
+    void occurred(String what, long count) {
+        occurred.merge(what, count, Long::sum);
     }
 
     /** @param isRecalled whether it was read from the log instead of being run */
-    void aborted(Attempt attempt, boolean isRecalled) {
+    void count(Attempt attempt, boolean isRecalled, Target.Scale ofTarget) {
+        scale = ofTarget;
+        all.add(attempt);
         Attempt.Observed observed = attempt.observed();
-        Abort cause = observed != null && observed.isOutOfTime() ? Abort.OUT_OF_TIME : Abort.TOO_LONG;
-        abortedNumbers
-                .computeIfAbsent(isRecalled ? Abort.NOT_STORED : cause, any -> new LongSummaryStatistics())
-                .accept(attempt.number());
-    }
-
-    /** The verdict is that of one attempt; the others are only listed. */
-    void judgeOnly(Attempt attempt) {
-        only = attempt;
-        failure = ScenarioTarget.failsWithoutAttack(attempt) ? attempt.reason() : "";
-    }
-
-    private Optional<Attempt> scored() {
-        return only == null ? board.best() : Optional.of(only).filter(attempt -> attempt.rank() != Long.MIN_VALUE);
-    }
-
-    Optional<Attempt> win() {
-        return scored().filter(attempt -> attempt.status() == Attempt.Status.WIN);
-    }
-
-    private String noWin() {
-        if (!failure.isEmpty()) {
-            return "No score: " + failure + ". Fix that first; \"omerta minimize\" with that --seed helps.";
+        if (observed != null && observed.verdict().equals(PlanTrials.ABORTED)) {
+            Abort cause = isRecalled ? Abort.NOT_STORED : observed.isOutOfTime() ? Abort.OUT_OF_TIME : Abort.TOO_LONG;
+            aborted.computeIfAbsent(cause, any -> new LongSummaryStatistics()).accept(all.attempts());
         }
-        return only != null
-                ? "No win in attempt " + only.number() + "."
-                : "No win in " + NumberText.count(board.attempts())
-                        + (board.attempts() == 1 ? " attempt." : " attempts.");
     }
 
-    void found(Target.Win win) {
-        regression = RunCommandLine.of("run", win.regression());
-        fact("minimised", win.summary());
-        fact("regression", regression);
-        details.addAll(win.details());
+    void add(Round round, boolean hasFinding) {
+        boolean isOfSeries = !round.world.name().isEmpty();
+        spentNanos += round.spentNanos();
+        isStored |= round.hasLog();
+        if (isOfSeries && !round.hasBegun()) {
+            return;
+        }
+        shown = won == 0 ? round : shown;
+        inconclusive += round.isInconclusive() ? 1 : 0;
+        if (isOfSeries) {
+            Scoreboard board = round.board;
+            worlds.add(
+                    hasFinding ? won : worlds.size(),
+                    List.of(
+                            round.world.title(),
+                            NumberText.count(board.attempts()),
+                            NumberText.count(
+                                    board.count(Attempt.Status.MALFORMED) + board.count(Attempt.Status.REFUSED)),
+                            NumberText.fixed(round.spentNanos() / 1e9, 1),
+                            round.answer()));
+        }
+        won += hasFinding ? 1 : 0;
     }
 
-    String score(Attempt attempt) {
+    void found(Finding finding, Path folder) {
+        String command = RunCommandLine.of("run", Path.of(finding.regression()));
+        if (findings.isEmpty()) {
+            regression = command;
+            details.addAll(finding.details());
+        }
+        fact("minimised", finding.summary());
+        fact("regression", command);
+        facts.addAll(finding.run().places());
+        FoundRun run = finding.run();
+        // A cell is a link if it has this form.
+        String page = run.folder().isEmpty()
+                ? ""
+                : "../" + folder.getFileName() + "/" + folder.relativize(Path.of(run.folder(), "index.html"));
+        findings.add(
+                List.of(command, page, String.valueOf(Path.of(run.playback()).getFileName())));
+    }
+
+    /** Of all worlds so far. */
+    long spentNanos() {
+        return spentNanos;
+    }
+
+    /** Empty unless attempts have a loss. */
+    Optional<String> bestScore(Scoreboard board) {
+        return board.best().filter(best -> best.observed() == null).map(this::score);
+    }
+
+    private String score(Attempt attempt) {
         if (attempt.rank() == Long.MIN_VALUE) {
             return "none";
         }
         return attempt.observed() == null ? scale.text().apply(attempt.rank()) : attempt.rank() + " violated";
     }
 
-    RunResult result() {
+    /** "3 of 40 worlds". */
+    String wonWorlds(String noun) {
+        return won + " of " + counted(worlds.size(), noun);
+    }
+
+    String answer() {
+        if (shown != null && (worlds.isEmpty() || won > 0)) {
+            return (worlds.isEmpty() ? "" : "In " + shown.world.title() + ": ") + shown.answer();
+        }
+        return "No win in " + counted(worlds.size(), "world")
+                + (inconclusive > 0 ? ", " + inconclusive + " of them inconclusive." : ".");
+    }
+
+    RunResult result(String answer, List<Chart> charts) {
         List<Table> tables = new ArrayList<>(List.of(summary()));
+        if (!findings.isEmpty()) {
+            tables.add(new Table(
+                    "findings",
+                    "Findings",
+                    "Each minimised scenario, the report of its run, and its playback.",
+                    List.of("scenario", "report", "view"),
+                    findings));
+        }
         tables.addAll(details);
-        tables.add(attempts());
-        boolean isOpen = isInconclusive || !failure.isEmpty() || settings.isCancelled() || scored().isEmpty();
-        Outcome outcome = win().isPresent() ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
-        String answer = win().map(
-                        win -> "Attempt " + win.number() + " " + heading.winning() + ": " + win.reason() + ".")
-                .orElseGet(this::noWin);
-        boolean hasLosses = board.best().filter(best -> best.observed() == null).isPresent();
+        if (!worlds.isEmpty()) {
+            tables.add(new Table(
+                    "worlds",
+                    "Worlds",
+                    "Up to " + WORLDS_MAX + " worlds, those with a finding first.",
+                    List.of("world", "attempts", "malformed or refused", "CPU seconds", "result"),
+                    worlds.subList(0, Math.min(WORLDS_MAX, worlds.size()))));
+        }
+        if (shown != null && (worlds.isEmpty() || won > 0)) {
+            tables.add(attempts(shown.board));
+        }
+        boolean isOpen = isStopped || settings.isCancelled() || inconclusive > 0 || shown == null;
+        Outcome outcome = won > 0 ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
         return new RunResult(
                 heading.name(),
                 heading.title(),
                 heading.description(),
-                settings.completion(),
+                settings.isCancelled() ? RunResult.Completion.INTERRUPTED : RunResult.Completion.COMPLETE,
                 RunManifest.of(
                         settings.context(),
                         startedMillis,
-                        settings.replays() ? List.of() : List.of("--replay"),
-                        new RunResult.ReplicationTrace(0, settings.seed(), board.attempts(), board.trace())),
+                        isStored && !settings.replays() ? List.of("--replay") : List.of(),
+                        new RunResult.ReplicationTrace(0, settings.seed(), all.attempts(), all.trace())),
                 heading.yaml(),
                 List.of(new Verdict(
                         heading.property(), "always", heading.statement(), outcome, answer, "", regression)),
                 List.of(),
                 tables,
-                hasLosses ? List.of(chart()) : List.of(),
+                charts,
                 notes,
-                new Highlights(answer, List.of("best-score"), List.of(), losses()));
+                new Highlights(answer, charts.stream().map(Chart::id).toList(), List.of(), losses()));
     }
 
     /** A win is the answer. Short of one, the best attempt may still have cost somebody money. */
     private List<String> losses() {
-        return scored().filter(best -> win().isEmpty()).stream()
+        return Optional.ofNullable(shown).filter(round -> worlds.isEmpty() && won == 0).flatMap(Round::scored).stream()
                 .flatMap(best -> Stream.ofNullable(best.result().loss())
                         .filter(loss -> loss.micros() > 0)
                         .map(loss -> "In attempt " + best.number() + ": " + loss.text() + "."))
@@ -180,38 +234,37 @@ final class CampaignReport {
     }
 
     private Table summary() {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("attacker", attacker));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("attacker", attacker)));
         rows.addAll(heading.facts());
         StringJoiner counts = new StringJoiner(", ").setEmptyValue("none");
         Stream.of(Attempt.Status.values())
-                .filter(status -> board.count(status) > 0)
-                .forEach(status -> counts.add(board.count(status) + " " + status.word()));
-        rows.add(List.of("attempts", counts.toString()));
-        if (board.writtenMoves() > 0) {
-            rows.add(List.of("legal moves", board.legalMoves() + " of " + board.writtenMoves()));
+                .filter(status -> all.count(status) > 0)
+                .forEach(status -> counts.add(all.count(status) + " " + status.word()));
+        rows.add(List.of(
+                "attempts",
+                counts + (worlds.isEmpty() ? "" : ", in " + NumberText.fixed(spentNanos / 1e9, 0) + " CPU seconds")));
+        if (all.writtenMoves() > 0) {
+            rows.add(List.of("legal moves", all.legalMoves() + " of " + all.writtenMoves()));
         }
-        if (board.repairs() > 0) {
-            rows.add(List.of("repairs", board.repairs() + " made those moves legal; " + Campaign.LOG + " lists them"));
+        if (all.repairs() > 0) {
+            rows.add(List.of("repairs", all.repairs() + " made those moves legal; " + Campaign.LOG + " lists them"));
         }
-        board.best()
-                .filter(best -> best.observed() == null)
-                .ifPresent(best -> rows.add(List.of("best score", score(best))));
-        abortedNumbers.forEach((cause, numbers) -> rows.add(List.of(
+        bestScore(all).ifPresent(score -> rows.add(List.of("best score", score)));
+        occurred.forEach((what, count) -> rows.add(List.of("occurred", what + ": " + NumberText.count(count))));
+        aborted.forEach((cause, numbers) -> rows.add(List.of(
                 "warning",
-                numbers.getCount() + " " + cause.text + "; the first is attempt " + numbers.getMin() + " in "
-                        + Campaign.LOG)));
+                numbers.getCount() + " " + cause.text + "; the first is attempt " + numbers.getMin()
+                        + (worlds.isEmpty() ? " in " + Campaign.LOG : " of all"))));
         rows.addAll(facts);
         return new Table(Table.SETUP, "Campaign", "", List.of("item", "value"), rows);
     }
 
     /** Notes are quoted, so that no cell of model text is taken for a link. */
-    private Table attempts() {
+    private Table attempts(Scoreboard board) {
         return new Table(
                 "attempts",
                 "Attempts",
-                "The latest attempts that raised the score, were written by an agent or ended unusually. "
-                        + Campaign.LOG + " has all, with their moves.",
+                "The latest attempts that raised the score, were written by an agent or ended unusually.",
                 List.of("attempt", "status", "score", "reason", "attacker's notes"),
                 board.listed().stream()
                         .map(attempt -> List.of(
@@ -225,22 +278,24 @@ final class CampaignReport {
                         .toList());
     }
 
-    private Chart chart() {
+    /** None for a series, or if attempts have no loss. */
+    List<Chart> scoreChart() {
+        if (!worlds.isEmpty() || bestScore(all).isEmpty()) {
+            return List.of();
+        }
         TreeMap<Long, Double> points = new TreeMap<>();
-        board.improvements().forEach(attempt -> points.put(attempt.number(), attempt.rank() / 1e6));
-        return new Chart.Lines(
+        all.improvements().forEach(attempt -> points.put(attempt.number(), attempt.rank() / 1e6));
+        double[] span = {0, (double) all.attempts() + Math.max(1, all.attempts() / 20)};
+        return List.of(new Chart.Lines(
                 "best-score",
                 "Best score by attempt",
                 scale.caption(),
                 Chart.Axis.linear("attempt", ""),
                 Chart.Axis.linear("best score", scale.unit()),
                 List.of(
-                        staircase(attacker, points, board.attempts()),
-                        Chart.Series.reference(
-                                "bound",
-                                new double[] {0, (double) board.attempts() + Math.max(1, board.attempts() / 20)},
-                                new double[2])),
-                true);
+                        staircase(attacker, points, all.attempts()),
+                        Chart.Series.reference("bound", span, new double[2])),
+                true));
     }
 
     /** Extends the last of some points to a later attempt. */
@@ -250,5 +305,9 @@ final class CampaignReport {
                 name,
                 points.keySet().stream().mapToDouble(Long::doubleValue).toArray(),
                 points.values().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+
+    static String counted(long count, String noun) {
+        return NumberText.count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -1,16 +1,18 @@
 package io.omerta.scenarios.campaign;
 
+import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.agents.llm.Json;
-import io.omerta.sim.agents.redteam.Scoreboard;
-import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -71,21 +73,26 @@ public record CampaignSettings(
         }
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return context.cancellation().isCancelled();
     }
 
-    void checkCancelled() {
-        if (isCancelled()) {
-            throw new CancellationException("interrupted");
-        }
+    /** From now on, and until an interruption. */
+    public Budget budget(long runs, long nanos) {
+        return new Budget(runs, nanos, cpuClock, context.cancellation());
     }
 
-    boolean allowsMore(Scoreboard board, long spentNanos) {
-        return board.win().isEmpty() && board.attempts() < attempts && spentNanos < cpuNanos && !isCancelled();
-    }
-
-    RunResult.Completion completion() {
-        return isCancelled() ? RunResult.Completion.INTERRUPTED : RunResult.Completion.COMPLETE;
+    /** For work on one thread that shows no progress of its own. */
+    public static RunContext context(
+            RunCommandLine command, String commit, boolean isDirty, CancellationToken cancellation) {
+        return new RunContext(
+                1,
+                command,
+                commit,
+                isDirty,
+                Clock.systemDefaultZone(),
+                (variant, completed, total, events) -> {},
+                cancellation,
+                variant -> ScenarioReplication.UNWATCHED);
     }
 }

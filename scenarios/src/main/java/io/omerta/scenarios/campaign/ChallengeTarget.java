@@ -1,23 +1,31 @@
 package io.omerta.scenarios.campaign;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.reports.WholeFile;
+import io.omerta.scenarios.hunt.Shrinker;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.folder.RunInputs;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.ChallengeLanguage;
+import io.omerta.sim.agents.redteam.LlmAttacker;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.network.measured.Heading;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.network.plan.run.FailedPlan;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.record.Table;
@@ -30,6 +38,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +47,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changed a scenario with the changed protocol files that honest nodes run; null for the built-in ones
  */
-public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @Nullable Scenario changed)
-        implements Target {
+public record ChallengeTarget(
+        ChallengeLoader.Loaded source,
+        Referee referee,
+        @Nullable Scenario changed) implements PlanTarget {
     public static ChallengeTarget of(ChallengeLoader.Loaded source, List<Flaw> flaws) {
         return new ChallengeTarget(source, Referee.of(source.challenge().withFlaws(flaws)), null);
     }
@@ -67,23 +79,44 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
         return new ChallengeTarget(source, Referee.of(referee.challenge().withTimedOutcomes(true)), changed);
     }
 
-    ChallengeTarget metBy(Attackers attackers) {
-        return new ChallengeTarget(source, Referee.of(attackers.met(referee.challenge())), changed);
+    /** Only a model reads the times of outcomes. */
+    public ChallengeTarget metIn(CampaignSettings settings) {
+        return settings.model() == null ? this : timed();
+    }
+
+    static String yaml(List<ChallengeLoader.Loaded> sources) {
+        return sources.stream().map(ChallengeLoader.Loaded::yaml).collect(Collectors.joining("---\n"));
+    }
+
+    static Heading heading(
+            String name,
+            String title,
+            String description,
+            List<ChallengeLoader.Loaded> sources,
+            List<Flaw> planted,
+            String winning) {
+        return new Heading(
+                name,
+                title,
+                description,
+                yaml(sources),
+                planted.stream()
+                        .map(flaw -> List.of("flaw", flaw.word() + ": " + flaw.effect()))
+                        .toList(),
+                "within-bound",
+                "no attempt costs an honest node more than the bound",
+                winning);
     }
 
     @Override
     public Heading heading() {
         Challenge challenge = referee.challenge();
-        return new Heading(
+        return heading(
                 challenge.name(),
                 challenge.title(),
                 challenge.briefing().replace("\n", "\n\n"),
-                source.yaml(),
-                challenge.planted().stream()
-                        .map(flaw -> List.of("flaw", flaw.word() + ": " + flaw.effect()))
-                        .toList(),
-                "within-bound",
-                "no attempt costs an honest node more than the bound",
+                List.of(source),
+                challenge.planted(),
                 "wins on full nodes" + (changed == null ? "" : " that run the changed protocol")
                         + (challenge.planted().isEmpty() ? "" : " with a planted flaw"));
     }
@@ -96,6 +129,29 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
     @Override
     public PlanLanguage language() {
         return new ChallengeLanguage(referee.challenge().withFlaws(List.of()));
+    }
+
+    @Override
+    public Proposer proposer(AttackerKind kind, long seed, Function<PlanLanguage, LlmAttacker> models) {
+        return Proposer.of(this, kind.create(referee.challenge(), seed, models));
+    }
+
+    @Override
+    public RuntimeException explained(SimulationFailure failure, Proposal proposal, Path folder) throws IOException {
+        Path file = folder.resolve("failure.yaml");
+        WholeFile.write(
+                file, withChanges(source.planYaml("failure", referee.challenge().planted(), proposal.plan()), folder));
+        return new IllegalStateException(
+                "the plan in " + file + " has ended with an error: " + failure.getMessage(), failure);
+    }
+
+    private String withChanges(String scenario, Path folder) {
+        String key = "workload.changes";
+        return changed == null
+                ? scenario
+                : ScenarioDraft.of(scenario, folder)
+                        .with(key, String.valueOf(ScenarioDraft.of(changed).yaml(key)))
+                        .text();
     }
 
     @Override
@@ -116,51 +172,50 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
         return referee.judge(number, proposal);
     }
 
-    @Override
-    public Win save(Attempt win, Path folder, CancellationToken cancellation) throws IOException {
-        Referee.Finding finding = referee.checking(() -> {
+    /** Drops moves and optional fields, and rounds numbers. A protocol bug does not shrink to a plan that needs a planted flaw. */
+    public Plan minimised(Plan winner, CancellationToken cancellation) {
+        Referee untimed = new Referee(referee.challenge().withTimedOutcomes(false), referee.executor());
+        boolean isBug = untimed.beatsUnchangedRules(winner);
+        Function<List<JsonNode>, Proposal> read = moves -> language().read(Json.tree(moves), "");
+        List<JsonNode> least =
+                Shrinker.plan(winner.toData().stream().map(Json::tree).toList(), Units::rounder, moves -> {
                     if (cancellation.isCancelled()) {
                         throw new CancellationException("interrupted");
                     }
-                })
-                .minimise(win.proposal().plan());
+                    Proposal smaller = read.apply(moves);
+                    return untimed.judge(1, smaller).status() == Attempt.Status.WIN
+                            && (!isBug || untimed.beatsUnchangedRules(smaller.plan()));
+                });
+        return read.apply(least).plan();
+    }
+
+    @Override
+    public Win save(Attempt win, Path folder, CancellationToken cancellation) throws IOException {
+        Plan least = minimised(win.proposal().plan(), cancellation);
         Path file = folder.resolve(Campaign.REGRESSION);
-        String text = source.scenarioYaml("regression", referee.challenge().planted(), finding.plan());
-        boolean beatsUnchangedRules = finding.beatsUnchangedRules();
-        if (changed != null) {
-            String key = "workload.changes";
-            text = ScenarioDraft.of(text, folder)
-                    .with(key, String.valueOf(ScenarioDraft.of(changed).yaml(key)))
-                    .text();
-            beatsUnchangedRules =
-                    referee.executor().apply(source.challenge(), finding.plan()).isWin();
-        }
-        WholeFile.write(file, text);
-        List<Move> moves = finding.plan().moves();
+        WholeFile.write(
+                file,
+                withChanges(
+                        source.scenarioYaml("regression", referee.challenge().planted(), least), folder));
+        PlanResult result = referee.executor().apply(referee.challenge(), least);
+        boolean beatsUnchangedRules = changed == null
+                ? referee.beatsUnchangedRules(least)
+                : referee.executor().apply(source.challenge(), least).isWin();
         List<List<String>> rows = new ArrayList<>();
-        for (int i = 0; i < moves.size(); i++) {
-            PlanResult.MoveOutcome outcome = finding.result().moves().get(i);
-            rows.add(List.of(moves.get(i).toYaml(), ChoiceSchema.word(outcome.status()), outcome.reason()));
+        for (Move move : least.moves()) {
+            PlanResult.MoveOutcome outcome = result.moves().get(rows.size());
+            rows.add(List.of(move.toYaml(), ChoiceSchema.word(outcome.status()), outcome.reason()));
         }
         return new Win(
-                moves.size() + (moves.size() == 1 ? " move" : " moves") + "; the unchanged rules "
+                CampaignReport.counted(rows.size(), "move") + "; the unchanged rules "
                         + (beatsUnchangedRules ? "lose to it" : "withstand it"),
                 file,
-                List.of(
-                        new Table(
-                                "win",
-                                "The win on full nodes",
-                                "The result of the minimised plan.",
-                                List.of("loss", "view"),
-                                List.of(List.of(
-                                        Objects.requireNonNull(finding.result().loss())
-                                                .text(),
-                                        CampaignReport.VIEW))),
-                        new Table(
-                                "plan",
-                                "Minimised plan",
-                                "The moves of the regression scenario.",
-                                List.of("move", "outcome", "reason"),
-                                rows)));
+                List.of(new Table(
+                        "plan",
+                        "Minimised plan",
+                        "Its result on full nodes: "
+                                + Objects.requireNonNull(result.loss()).text() + ".",
+                        List.of("move", "outcome", "reason"),
+                        rows)));
     }
 }

@@ -1,44 +1,42 @@
 package io.omerta.scenarios.campaign;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.reports.WholeFile;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.Minimiser;
+import io.omerta.scenarios.hunt.Shrinker;
 import io.omerta.scenarios.hunt.Trial;
 import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
-import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.folder.RunInputs;
+import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.trader.StrategyJson;
 import io.omerta.sim.agents.llm.Json;
-import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.LlmAttacker;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
-import io.omerta.sim.economics.nodes.api.Strategy;
 import io.omerta.sim.economics.nodes.api.TradingStudy;
 import io.omerta.sim.economics.nodes.trader.Schedule;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.schema.text.Resolved;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -48,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * An economy with a group of attackers. A schedule for that group wins if the honest members get less than a share of the service that
  * they get, in the last 365 days, while the group behaves as nodes do. It must do so with several seeds.
  */
-public final class EconomyTarget implements Target {
+public final class EconomyTarget implements PlanTarget {
     private static final int STRONGEST = 5;
     private static final String UNSCORED = "unscored.yaml";
 
@@ -87,13 +85,7 @@ public final class EconomyTarget implements Target {
 
     /** @throws InvalidInputException if the scenario, which {@link #suits}, cannot be attacked */
     public static EconomyTarget of(Scenario scenario, CancellationToken cancellation) {
-        String file = scenario.inputs().get(0).path();
-        if (!scenario.variants().isEmpty()) {
-            throw new InvalidInputException(file + ": a campaign attacks one variant; add --variant with one of "
-                    + String.join(
-                            ", ",
-                            scenario.variants().stream().map(Variant::name).toList()));
-        }
+        ScenarioTarget.requireOneVariant(scenario);
         return new EconomyTarget(scenario, (TradingStudy) ((Subject.Economy) scenario.subject()).study(), cancellation);
     }
 
@@ -112,15 +104,10 @@ public final class EconomyTarget implements Target {
 
     @Override
     public Heading heading() {
-        return new Heading(
-                scenario.name(),
-                scenario.title(),
-                scenario.description(),
-                scenario.resolvedYaml(),
+        return Heading.of(
+                scenario,
                 List.of(List.of("steers", "the group " + attackers()), List.of("a win", goal())),
-                "withstands-attack",
-                "under every plan the honest members keep " + percent(100 * keptShare) + " of their service",
-                "wins");
+                "under every plan the honest members keep " + percent(100 * keptShare) + " of their service");
     }
 
     @Override
@@ -130,7 +117,7 @@ public final class EconomyTarget implements Target {
 
     @Override
     public String identity() {
-        return scenario.resolvedYaml() + RunInputs.identity(scenario);
+        return RunDirectory.identity(scenario);
     }
 
     @Override
@@ -143,12 +130,19 @@ public final class EconomyTarget implements Target {
         return language;
     }
 
-    /** {@code random} or {@code search}. */
-    Attacker search(AttackerKind kind, long seed) {
+    @Override
+    public Proposer proposer(AttackerKind kind, long seed, Function<PlanLanguage, LlmAttacker> models) {
         boolean hasJobs = ScenarioDraft.of(scenario).has(trials.place + ".buys");
-        return kind == AttackerKind.SEARCH
-                ? new StrategySearch(language.days(), hasJobs, seed)
-                : StrategySearch.random(language.days(), hasJobs, seed);
+        return Proposer.of(
+                this,
+                switch (kind) {
+                    case LLM_SEARCH ->
+                        throw new InvalidInputException(
+                                "llm-search tunes the moves of a challenge; for an economy choose llm or search");
+                    case LLM -> models.apply(language);
+                    case SEARCH -> new StrategySearch(language.days(), hasJobs, seed);
+                    case RANDOM -> StrategySearch.random(language.days(), hasJobs, seed);
+                });
     }
 
     private Trial calm() {
@@ -201,12 +195,11 @@ public final class EconomyTarget implements Target {
     @Override
     public Attempt judge(long number, Proposal proposal) {
         if (!proposal.problem().isEmpty()) {
-            return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
+            return Attempt.malformed(number, proposal);
         }
         Trial trial = run(schedule(proposal));
         double served = EconomyTrials.served(trial);
-        List<PlanResult.MoveOutcome> moves =
-                Collections.nCopies(proposal.entries().size(), new PlanResult.MoveOutcome(PlanResult.Status.DONE, ""));
+        int moves = proposal.entries().size();
         Optional<String> failure = failure(trial)
                 .or(() -> Optional.of("the honest members had no jobs").filter(any -> Double.isNaN(served)));
         if (failure.isPresent()) {
@@ -214,7 +207,7 @@ public final class EconomyTarget implements Target {
                     number,
                     proposal,
                     Attempt.Status.UNSCORED,
-                    new PlanResult(moves, null, new TreeSet<>(), trial.trace()),
+                    PlanResult.done(moves, null, trial.trace()),
                     new Attempt.Observed(List.of(), "under the plan of attempt " + number + ", " + failure.get(), ""));
         }
         long boundMicros = Math.round((100 - bound()) * MICROS);
@@ -224,7 +217,7 @@ public final class EconomyTarget implements Target {
             loss = new PlanResult.Loss(
                     boundMicros, boundMicros, loss.text() + ", but it does not win with seed " + refuting.getAsLong());
         }
-        PlanResult result = new PlanResult(moves, loss, new TreeSet<>(), trial.trace());
+        PlanResult result = PlanResult.done(moves, loss, trial.trace());
         return new Attempt(number, proposal, result.isWin() ? Attempt.Status.WIN : Attempt.Status.WITHIN_BOUND, result);
     }
 
@@ -234,8 +227,12 @@ public final class EconomyTarget implements Target {
     }
 
     private Schedule schedule(Proposal proposal) {
+        return schedule(proposal.entries());
+    }
+
+    private Schedule schedule(List<JsonNode> entries) {
         try {
-            return language.schedule(proposal.entries());
+            return language.schedule(entries);
         } catch (StrategyJson.Illegal changed) {
             throw new Campaign.Diverged("a stored plan is not legal: " + changed.getMessage());
         }
@@ -296,12 +293,7 @@ public final class EconomyTarget implements Target {
     }
 
     private static void write(ScenarioDraft draft, String description, Path file) throws IOException {
-        Path folder = Files.createDirectories(file.toAbsolutePath().normalize().resolveSibling(""));
-        WholeFile.write(
-                file,
-                FoundScenario.movedTo(folder, Minimiser.withoutDefaults(draft))
-                        .with("description", Resolved.quote(description))
-                        .text());
+        FoundScenario.save(draft.with("description", Resolved.quote(description)), file);
     }
 
     /** The token that the target was created with cancels it. */
@@ -353,28 +345,9 @@ public final class EconomyTarget implements Target {
                 : minimised(win, winsOnce.and(plan -> refutingSeed(plan).isEmpty()));
     }
 
-    /** Drops each strategy, and then makes each setting honest in all that are left, if the plan still wins. */
-    private static Schedule minimised(Schedule win, Predicate<Schedule> wins) {
-        Schedule least = win;
-        for (int i = win.phases().size() - 1; i >= 0; i--) {
-            List<Schedule.Phase> fewer = new ArrayList<>(least.phases());
-            fewer.remove(i);
-            least = simpler(wins, least, fewer);
-        }
-        for (Strategy.Setting setting : Strategy.Setting.values()) {
-            least = simpler(
-                    wins,
-                    least,
-                    least.phases().stream()
-                            .map(phase -> new Schedule.Phase(
-                                    phase.fromDay(), phase.strategy().with(setting, setting.honest())))
-                            .toList());
-        }
-        return least;
-    }
-
-    private static Schedule simpler(Predicate<Schedule> wins, Schedule winning, List<Schedule.Phase> phases) {
-        Schedule other = new Schedule(phases);
-        return !other.equals(winning) && wins.test(other) ? other : winning;
+    /** Drops strategies, and gives settings their honest values. A run takes too long to try other numbers too. */
+    private Schedule minimised(Schedule win, Predicate<Schedule> wins) {
+        return schedule(
+                Shrinker.plan(StrategyLanguage.entries(win), value -> List.of(), plan -> wins.test(schedule(plan))));
     }
 }

@@ -58,8 +58,8 @@ final class JsonLog implements Closeable {
         }
     }
 
-    boolean isEmpty() throws IOException {
-        return file.size() == 0;
+    boolean hasNext() throws IOException {
+        return lines.ready();
     }
 
     /** Drops all records; only before any has been read. */

@@ -1,18 +1,12 @@
 package io.omerta.scenarios.campaign;
 
-import io.omerta.reports.RunReport;
 import io.omerta.sim.record.RunResult;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.StringJoiner;
 
 /** A result whose report is in a folder. Its first table is the summary. */
 public record Reported(RunResult result, Path folder) {
-    static Reported write(RunResult result, Path folder) throws IOException {
-        RunReport.write(result, folder);
-        return new Reported(result, folder);
-    }
 
     /** For a terminal or an agent. */
     public String text() {

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.campaign;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,26 +18,37 @@ import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
+import io.omerta.sim.agents.redteam.PlanTool;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.legal.LegalMoves;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.QuantitySchema;
+import io.omerta.sim.schema.SchemaNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the attacker of a scenario reads and writes. Cassettes hash this text: do not reword it without adding a prompt version. */
 record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLanguage {
 
     private static final int SOURCE_MAX = 60_000;
     private static final int NODES_MAX = 50;
+    private static final int LISTED_MAX = 20;
 
     /** A program's other files may hold data or secrets. */
     private static final Pattern SOURCE = Pattern.compile(".*\\.(omt|java|kt|scala|py|go|rs|js|mjs|ts|rb|c|cc|cpp|h)");
@@ -131,7 +141,30 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLan
 
     @Override
     public ChatTool tool(boolean limitsLengths) {
-        return new ScenarioTool(trials.moves(), limitsLengths).tool();
+        Map<String, List<Key<?>>> moves = new LinkedHashMap<>();
+        trials.moves().kinds().forEach(kind -> moves.put(kind.name(), kind.keys()));
+        Function<Key<?>, SchemaNode<?>> types = key -> switch (key.name()) {
+            case "nodes" -> nodes(List.of());
+            case "groups" -> new ListSchema<>("groups", nodes(List.of("others")), 0, LISTED_MAX);
+            default -> key.type();
+        };
+        return new PlanTool(limitsLengths, types, ScenarioLanguage::pattern, list -> LISTED_MAX)
+                .of(moves, true, LISTED_MAX);
+    }
+
+    private SchemaNode<?> nodes(List<String> words) {
+        List<String> nodes = trials.moves().nodes();
+        SchemaNode<String> node = nodes.size() > LISTED_MAX
+                ? Field.NAME
+                : Field.oneOf(Stream.concat(nodes.stream(), words.stream()).toList());
+        return new ListSchema<>("nodes", node, 0, LISTED_MAX);
+    }
+
+    private static String pattern(SchemaNode<?> schema) {
+        return schema instanceof QuantitySchema time && time.dimension() == Dimension.DURATION
+                ? "(" + (time.forever() ? "forever|" : "") + (time.min() < 0 ? "-?" : "")
+                        + "[0-9]{1,9}([.][0-9]{1,6})? (ms|s|min|h))"
+                : "";
     }
 
     @Override
@@ -140,17 +173,7 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLan
     }
 
     @Override
-    public Proposal parse(String json, String notes) {
-        if (json.length() > Proposal.TEXT_MAX) {
-            return Proposal.malformed(
-                    "the plan is longer than the limit of " + Proposal.TEXT_MAX + " characters", notes);
-        }
-        JsonNode plan;
-        try {
-            plan = Json.read(json);
-        } catch (JsonProcessingException e) {
-            return Proposal.malformed("the plan is truncated or not JSON: " + e.getOriginalMessage(), notes);
-        }
+    public Proposal read(JsonNode plan, String notes) {
         if (!plan.isArray() || plan.size() > PlanMoves.MOVES_MAX) {
             return Proposal.malformed("a plan is a JSON list of up to " + PlanMoves.MOVES_MAX + " moves", notes);
         }

@@ -11,20 +11,19 @@ import io.omerta.scenarios.hunt.PlanTrials;
 import io.omerta.scenarios.hunt.Trial;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.scenarios.run.folder.RunInputs;
+import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.LlmAttacker;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Scoreboard;
 import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.measured.Heading;
-import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.replication.CancellationToken;
@@ -32,16 +31,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Any scenario with nodes: a plan of faults and lies wins if it violates a property that holds without it. */
-public final class ScenarioTarget implements Target {
+public final class ScenarioTarget implements PlanTarget {
     private final Scenario scenario;
     private final CancellationToken cancellation;
     private final PlanTrials trials;
@@ -61,21 +59,17 @@ public final class ScenarioTarget implements Target {
 
     /** The same with runs that can be cancelled. */
     public static ScenarioTarget of(Scenario scenario, CancellationToken cancellation) {
-        String file = scenario.inputs().get(0).path();
-        if (!(scenario.subject() instanceof Subject.Mesh)) {
-            throw new InvalidInputException(file
-                    + ": an attack needs a network scenario, and this is an economic study; see: omerta search --help");
-        }
-        if (!scenario.variants().isEmpty()) {
-            throw new InvalidInputException(file + ": a campaign attacks one variant; add --variant with one of "
-                    + scenario.variants().stream().map(Variant::name).collect(Collectors.joining(", ")));
-        }
-        if (!Hunt.hasPrey(scenario)) {
-            throw new InvalidInputException(
-                    file
-                            + ": nothing in this scenario can be violated; give your model a check, or add an expectation with at_most");
-        }
+        Hunt.requirePrey(scenario, scenario.inputs().getFirst().path());
+        requireOneVariant(scenario);
         return new ScenarioTarget(scenario, cancellation, new PlanTrials(scenario, cancellation));
+    }
+
+    static void requireOneVariant(Scenario scenario) {
+        if (!scenario.variants().isEmpty()) {
+            throw new InvalidInputException(
+                    scenario.inputs().getFirst().path() + ": a campaign attacks one variant; add --variant with one of "
+                            + scenario.variants().stream().map(Variant::name).collect(Collectors.joining(", ")));
+        }
     }
 
     @Override
@@ -89,23 +83,12 @@ public final class ScenarioTarget implements Target {
                     "random and search cannot draw "
                             + String.join(", ", trials.moves().unfuzzed())));
         }
-        if (scenario.swarm() != null) {
-            facts.add(List.of("note", "swarm is ignored; adversary.vary and --worlds draw settings"));
-        }
-        return new Heading(
-                scenario.name(),
-                scenario.title(),
-                scenario.description(),
-                scenario.resolvedYaml(),
-                facts,
-                "withstands-attack",
-                "no plan violates a property that holds without it",
-                "wins");
+        return Heading.of(scenario, facts, "no plan violates a property that holds without it");
     }
 
     @Override
     public String identity() {
-        return scenario.resolvedYaml() + RunInputs.identity(scenario);
+        return RunDirectory.identity(scenario);
     }
 
     @Override
@@ -116,6 +99,22 @@ public final class ScenarioTarget implements Target {
     @Override
     public PlanLanguage language() {
         return language;
+    }
+
+    @Override
+    public Proposer proposer(AttackerKind kind, long seed, Function<PlanLanguage, LlmAttacker> models) {
+        return switch (kind) {
+            case LLM_SEARCH ->
+                throw new InvalidInputException(
+                        "llm-search tunes the loss in a challenge, and a scenario has none; choose llm or search");
+            case LLM -> Proposer.of(this, models.apply(language));
+            case RANDOM, SEARCH ->
+                round -> {
+                    if (round.holdsWithoutAttack(this)) {
+                        round.search(this, (budget, continues) -> search(kind, seed, budget, continues));
+                    }
+                };
+        };
     }
 
     /** The properties, means and moves. It names no file, title or setting of the workload. */
@@ -131,45 +130,38 @@ public final class ScenarioTarget implements Target {
     @Override
     public Attempt judge(long number, Proposal proposal) {
         if (!proposal.problem().isEmpty()) {
-            return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
+            return Attempt.malformed(number, proposal);
         }
         List<String> refusals = trials.moves().refusals(proposal.entries());
         if (!refusals.stream().allMatch(String::isEmpty)) {
             return new Attempt(number, proposal, Attempt.Status.REFUSED, PlanResult.refused(refusals));
         }
-        return attempt(number, proposal, trials.run(proposal.entries()));
+        PlanTrials.Run run = trials.run(proposal.entries());
+        return attempt(number, proposal, run, run.trial() != null && proposal.isWritten() ? transcript(run) : "");
     }
 
-    private Attempt attempt(long number, Proposal proposal, PlanTrials.Run run) {
+    static Attempt attempt(long number, Proposal proposal, PlanTrials.Run run, String transcript) {
         Trial trial = run.trial();
         Attempt.Status status = trial == null
                 ? Attempt.Status.UNSCORED
                 : run.won().isEmpty() ? Attempt.Status.HELD : Attempt.Status.WIN;
-        String verdict =
-                switch (status) {
-                    case WIN -> run.won().stream().map(PlanTrials::text).collect(Collectors.joining("; "));
-                    case HELD -> "no property was violated";
-                    default -> run.unscored();
-                };
+        String verdict = switch (status) {
+            case WIN -> run.won().stream().map(PlanTrials::text).collect(Collectors.joining("; "));
+            case HELD -> "no property was violated";
+            default -> run.unscored();
+        };
         return new Attempt(
                 number,
                 proposal,
                 status,
-                new PlanResult(
-                        Collections.nCopies(run.plan().size(), new PlanResult.MoveOutcome(PlanResult.Status.DONE, "")),
-                        null,
-                        new TreeSet<>(),
-                        trial == null ? "" : trial.trace()),
+                PlanResult.done(run.plan().size(), null, trial == null ? "" : trial.trace()),
                 new Attempt.Observed(
-                        run.won().stream().map(Trial.Violation::id).toList(),
-                        verdict,
-                        trial != null && proposal.isWritten() ? transcript(run) : "",
-                        run.isOutOfTime()));
+                        run.won().stream().map(Trial.Violation::id).toList(), verdict, transcript, run.isOutOfTime()));
     }
 
     /** The steps that were asked for, or else those before the violation, or else those after the last fault began. */
     private String transcript(PlanTrials.Run run) {
-        Scenario attacked = run.draft().loadAs(scenario.name());
+        Scenario attacked = trials.moves().apply(run.plan()).loadAs(scenario.name());
         Optional<PlanMoves.Window> asked = trials.moves().window(run.plan());
         PlanMoves.Window window = asked.orElse(new PlanMoves.Window(
                 trials.moves().startsNanos(run.plan()).max().orElse(0), List.of()));
@@ -202,9 +194,9 @@ public final class ScenarioTarget implements Target {
         AtomicLong numbers = new AtomicLong();
         trials.search(kind != AttackerKind.RANDOM, seed, budget, run -> {
             long number = numbers.incrementAndGet();
-            Proposal proposal = new Proposal(new Plan(List.of()), "", "", false, run.plan());
+            Proposal proposal = Proposal.drawn(run.plan());
             boolean held = run.won().isEmpty();
-            Attempt attempt = held ? attempt(number, proposal, run) : judge(number, proposal);
+            Attempt attempt = held ? attempt(number, proposal, run, "") : judge(number, proposal);
             if (!held && attempt.status() != Attempt.Status.WIN && !failsWithoutAttack(attempt)) {
                 throw new IllegalStateException("the fuzzer's finding " + run.plan()
                         + " does not repeat; is the model deterministic? " + attempt.reason());
@@ -263,7 +255,7 @@ public final class ScenarioTarget implements Target {
                         "win",
                         "The win",
                         "The result of the minimised plan. Without it, no property is violated.",
-                        List.of("property", "result", "view"),
-                        List.of(List.of(violation.statement(), PlanTrials.text(violation), CampaignReport.VIEW)))));
+                        List.of("property", "result"),
+                        List.of(List.of(violation.statement(), PlanTrials.text(violation))))));
     }
 }

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.campaign;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.scenarios.trader.StrategyJson;
@@ -59,21 +58,12 @@ record StrategyLanguage(String world, int days) implements PlanLanguage {
     }
 
     @Override
-    public Proposal parse(String json, String notes) {
-        if (json.length() > Proposal.TEXT_MAX) {
-            return Proposal.malformed(
-                    "the plan is longer than the limit of " + Proposal.TEXT_MAX + " characters", notes);
+    public Proposal read(JsonNode list, String notes) {
+        if (!list.isArray()) {
+            return Proposal.malformed("a plan is a JSON list of strategies", notes);
         }
         try {
-            JsonNode list = Json.read(json);
-            if (!list.isArray()) {
-                return Proposal.malformed("a plan is a JSON list of strategies", notes);
-            }
-            List<JsonNode> entries = new ArrayList<>();
-            list.forEach(entries::add);
-            return Proposal.ofEntries(entries(schedule(entries)), notes);
-        } catch (JsonProcessingException e) {
-            return Proposal.malformed("the plan is truncated or not JSON: " + e.getOriginalMessage(), notes);
+            return Proposal.ofEntries(entries(schedule(list.valueStream().toList())), notes);
         } catch (StrategyJson.Illegal illegal) {
             return Proposal.malformed(String.valueOf(illegal.getMessage()), notes);
         }

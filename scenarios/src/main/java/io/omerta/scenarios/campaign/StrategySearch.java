@@ -7,7 +7,6 @@ import io.omerta.sim.agents.search.Experiment;
 import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpace.Point;
 import io.omerta.sim.economics.nodes.trader.Schedule;
-import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.Collections;
@@ -49,7 +48,7 @@ final class StrategySearch implements Attacker {
     }
 
     private static Proposal proposal(Schedule schedule) {
-        return new Proposal(new Plan(List.of()), "", "", false, StrategyLanguage.entries(schedule));
+        return Proposal.drawn(StrategyLanguage.entries(schedule));
     }
 
     /** A method asks for its points itself. So it starts again with the known scores, and ends at the first plan without one. */

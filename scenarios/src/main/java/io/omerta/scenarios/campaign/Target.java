@@ -1,8 +1,7 @@
 package io.omerta.scenarios.campaign;
 
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.agents.redteam.Attempt;
-import io.omerta.sim.agents.redteam.PlanLanguage;
-import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.replication.CancellationToken;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** The referee of a campaign: a challenge, a network scenario or an economy. Not safe for several threads. */
+/** What a campaign attacks in one world. Not safe for several threads. */
 public interface Target {
     /**
      * How a report presents the target.
@@ -29,12 +28,24 @@ public interface Target {
             List<List<String>> facts,
             String property,
             String statement,
-            String winning) {}
+            String winning) {
+        public static Heading of(Scenario scenario, List<List<String>> facts, String statement) {
+            return new Heading(
+                    scenario.name(),
+                    scenario.title(),
+                    scenario.description(),
+                    scenario.resolvedYaml(),
+                    facts,
+                    "withstands-attack",
+                    statement,
+                    "wins");
+        }
+    }
 
     /**
      * A minimised win.
      *
-     * @param regression a scenario file that needs no model
+     * @param regression a scenario file that needs no model; if it has variants, the last one loses
      */
     record Win(String summary, Path regression, List<Table> details) {}
 
@@ -54,35 +65,7 @@ public interface Target {
         return Scale.CREDITS;
     }
 
-    /** Everything that decides the result of a plan. It selects the campaign's folder. */
-    String identity();
-
-    /** Whether results also depend on files outside the identity, so that stored ones may be out of date. */
-    default boolean mayHaveChanged() {
-        return false;
-    }
-
-    /** What fails even without an attack, if anything. No plan scores then. */
-    default Optional<String> failureWithoutAttack() {
-        return Optional.empty();
-    }
-
-    PlanLanguage language();
-
-    /** A user's plan as the campaign stores it. */
-    default Proposal completed(Proposal proposal) {
-        return proposal;
-    }
-
-    /** Why an attempt without a win is no evidence for the target; empty if it is. */
-    default Optional<String> whyInconclusive(Attempt attempt) {
-        return Optional.empty();
-    }
-
-    /** Runs a plan, unless it is malformed or beyond the attacker's means. Writes no file. */
-    Attempt judge(long number, Proposal proposal);
-
-    /** Receives every attempt of a campaign, stored ones too. */
+    /** Receives every attempt, stored ones too. */
     default void counted(Attempt attempt) {}
 
     /** Why the attempts so far cannot show that the target holds. */
@@ -96,7 +79,7 @@ public interface Target {
     }
 
     /**
-     * Minimises a win and writes it into a folder.
+     * Minimises a win and writes it.
      *
      * @throws java.util.concurrent.CancellationException if it is cancelled before there is anything to write
      */

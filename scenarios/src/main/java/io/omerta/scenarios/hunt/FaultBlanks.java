@@ -5,7 +5,7 @@ import io.omerta.sim.agents.redteam.legal.Blank;
 import io.omerta.sim.agents.redteam.legal.Flag;
 import io.omerta.sim.agents.redteam.legal.NameList;
 import io.omerta.sim.agents.redteam.legal.Numbers;
-import io.omerta.sim.agents.redteam.legal.Options;
+import io.omerta.sim.agents.redteam.legal.SchemaValues;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +17,6 @@ final class FaultBlanks {
     private static final String LOSES_DISK = "lose_durable_state";
     private static final String OFFSET = "offset";
     private static final String DRIFT = "drift_ppm";
-    private static final Options NONE = new Options(List.of());
 
     private final FaultLimits limits;
     private final List<String> used;
@@ -97,7 +96,7 @@ final class FaultBlanks {
             return delay(name, numbers);
         }
         return switch (type + "." + name) {
-            case "delay-message.max_delay", "duplicate-message.max_delay" -> new Blank(name, NONE, true);
+            case "delay-message.max_delay", "duplicate-message.max_delay" -> new Blank(name, SchemaValues.NONE, true);
             case "link.delay" -> new Blank(name, numbers, false);
             case "clock.offset" -> {
                 long most = room("clock") > 0 ? FaultLimits.OFFSET_NANOS_MAX : 0;

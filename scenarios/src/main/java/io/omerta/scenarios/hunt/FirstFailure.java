@@ -97,7 +97,7 @@ public final class FirstFailure {
     }
 
     /** One replication of a scenario, with all that it is made of and expects. */
-    static ScenarioDraft alone(Scenario scenario) {
+    public static ScenarioDraft alone(Scenario scenario) {
         ScenarioDraft draft = ScenarioDraft.of(scenario).with("replications", "1");
         for (int i = draft.length("expect") - 1; i >= 0; i--) {
             String place = "expect[" + i + "]";

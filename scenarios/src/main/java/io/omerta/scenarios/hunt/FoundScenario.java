@@ -65,9 +65,7 @@ public final class FoundScenario {
      * @throws IllegalStateException if it does not violate the same again
      */
     public static String write(Failing failing, String name, Path file) throws IOException {
-        Path folder = file.toAbsolutePath().normalize().resolveSibling("");
-        Files.createDirectories(folder);
-        WholeFile.write(file, text(failing, name, folder));
+        WholeFile.write(file, text(failing, name, folderOf(file)));
         Scenario written =
                 changedFiles(failing).isEmpty() ? ScenarioLoader.load(file, List.of()) : loaded(failing.draft());
         Trial again = Trial.of(written, Long.MAX_VALUE, () -> false);
@@ -81,18 +79,19 @@ public final class FoundScenario {
 
     /** Writes one run of a search as it was, and names its files from the new place. */
     public static void save(ScenarioDraft run, Path file) throws IOException {
-        Path folder = file.toAbsolutePath().normalize().resolveSibling("");
-        Files.createDirectories(folder);
-        WholeFile.write(file, movedTo(folder, Minimiser.withoutDefaults(run)).text());
+        WholeFile.write(
+                file, movedTo(folderOf(file), Minimiser.withoutDefaults(run)).text());
+    }
+
+    private static Path folderOf(Path file) throws IOException {
+        return Files.createDirectories(file.toAbsolutePath().normalize().resolveSibling(""));
     }
 
     /** Copies a scenario file, and names its files from the new place. */
     public static void copy(Path from, Path to) throws IOException {
-        Path folder = to.toAbsolutePath().normalize().resolveSibling("");
-        Files.createDirectories(folder);
         WholeFile.write(
                 to,
-                movedTo(folder, ScenarioDraft.of(Files.readString(from), from.resolveSibling("")))
+                movedTo(folderOf(to), ScenarioDraft.of(Files.readString(from), from.resolveSibling("")))
                         .text());
     }
 

@@ -3,7 +3,9 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Attack;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.scenarios.run.model.OwnChecks;
 import io.omerta.scenarios.workload.Attacker;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Each run is drawn when a fixed number of earlier ones is known, so the result does not depend on how many are made at once.
  */
 public final class Hunt {
-    /** Far more than any rule is drawn for. One that gets there sets itself off, as a crash after each restart does, and is stopped. */
+    /** Far more than any rule is drawn for. One that gets there is stopped. */
     public static final int RULE_FIRINGS_MAX = 100;
 
     /** Whoever floods a network makes runs long, and shows nothing by that. */
@@ -65,6 +67,11 @@ public final class Hunt {
     private int unjudged;
     private int endless;
     private int unrepeated;
+    private int unsearched;
+
+    /** A declared setting may be far larger than the written one, but it must not flood for ever. */
+    private long settingEventsMax = Long.MAX_VALUE;
+
     private int invalidInARow;
     private @Nullable Failing found;
 
@@ -84,7 +91,11 @@ public final class Hunt {
         this.watcher = watcher;
         this.runs = runs;
         this.known = means.except().stream().map(FirstFailure::named).collect(Collectors.toSet());
-        this.settings = mode.isOfPlans() ? Collections.emptyIterator() : Setting.declared(scenario);
+        this.settings = mode.isOfPlans()
+                ? Collections.emptyIterator()
+                : DeclaredWorlds.others(scenario, scenario.seed())
+                        .map(world -> FirstFailure.alone(world.scenario()))
+                        .iterator();
         this.lots = new RandomStreams(scenario.seed()).stream("hunt.lots");
     }
 
@@ -96,8 +107,9 @@ public final class Hunt {
      * @param anyway properties that were violated, but would have been without the scenario's changes of the protocol, too
      * @param unjudged runs that came to no result, such as those that grew too long
      * @param untried kinds of fault that it should have tried, and that no run with a result had
-     * @param endless runs in which a rule was stopped because it kept firing
+     * @param endless runs in which a rule was stopped because it kept setting itself off
      * @param unrepeated runs with a violation that their single faults did not cause again
+     * @param unsearched declared settings whose run had no result even without added faults
      */
     public record Result(
             @Nullable Failing failing,
@@ -106,7 +118,11 @@ public final class Hunt {
             int unjudged,
             List<String> untried,
             int endless,
-            int unrepeated) {}
+            int unrepeated,
+            int unsearched) {
+        /** Of a hunt in which no run has ended. */
+        public static final Result NONE = new Result(null, 0, Set.of(), 0, List.of(), 0, 0, 0);
+    }
 
     /** Sees every run of a hunt when it has ended. */
     @FunctionalInterface
@@ -119,6 +135,22 @@ public final class Hunt {
          * @param covered transitions and kinds of faults that any run came by so far
          */
         void tried(ScenarioDraft draft, @Nullable Trial trial, int covered);
+
+        /** The run that ends next is the finding. */
+        default void found(Failing failing) {}
+    }
+
+    /** @throws InvalidInputException unless the scenario in a file is about nodes, and {@link #hasPrey} */
+    public static void requirePrey(Scenario scenario, String file) {
+        if (!(scenario.subject() instanceof Subject.Mesh)) {
+            throw new InvalidInputException(file
+                    + ": an attack needs a network scenario, and this is an economic study; see: omerta search --help");
+        }
+        if (!hasPrey(scenario)) {
+            throw new InvalidInputException(
+                    file
+                            + ": nothing in this scenario can be violated; run sessions, give your model checks(), or add an expectation with at_most");
+        }
     }
 
     /** Whether an adversary can violate anything: not what he has to bring about, such as that locks are made. */
@@ -206,11 +238,12 @@ public final class Hunt {
         Attempt.Outcome undisturbed = first == null ? null : first.outcome();
         if (first == null || undisturbed == null || undisturbed.trial() == null) {
             budget.take();
-            return new Result(null, 0, Set.of(), 0, List.of(), 0, 0);
+            return Result.NONE;
         }
         ProgramTrials.requireDeterministic(
                 Objects.requireNonNull(undisturbed.draft().load()), budget::isOver);
         take(first);
+        settingEventsMax = GROWTH * first.mostEvents();
         while (found == null && !budget.isSpent() && invalidInARow <= INVALID_MAX) {
             while (runs.size() < Math.min(AHEAD_MAX, 1 + ended / RUNS_PER_AHEAD)) {
                 runs.add(draw());
@@ -230,7 +263,7 @@ public final class Hunt {
                         searches.stream().allMatch(search -> search.untried().contains(kind)))
                 .map(FaultKind::word)
                 .toList();
-        return new Result(found, covered(), anyway, unjudged, untried, endless, unrepeated);
+        return new Result(found, covered(), anyway, unjudged, untried, endless, unrepeated, unsearched);
     }
 
     private boolean isOver() {
@@ -268,7 +301,7 @@ public final class Hunt {
             return new Ended(null, 0, isNew -> {});
         }
         RunSteps steps = new RunSteps(Arena.servers(setting.scenario()));
-        Trial trial = Trial.of(setting.scenario(), Long.MAX_VALUE, this::isOver, steps);
+        Trial trial = Trial.of(setting.scenario(), settingEventsMax, this::isOver, steps);
         List<Trial.Violation> violations = trial == null ? List.of() : trial.violated(wanted(setting.scenario()));
         return new Ended(
                 new Attempt.Outcome(draft, trial, violations, steps, Set.of(), false, false),
@@ -278,6 +311,8 @@ public final class Hunt {
                         RandomStreams streams =
                                 new RandomStreams(RandomStreams.replicationSeed(scenario.seed(), searches.size()));
                         searches.add(new RuleSearch(setting, trial, steps, means, mode, streams));
+                    } else if (!trials.budget().isOver()) {
+                        unsearched++;
                     }
                 });
     }
@@ -303,6 +338,7 @@ public final class Hunt {
                 } else {
                     found = new Failing(
                             alone, violation, Objects.requireNonNull(trial).events());
+                    watcher.found(found);
                 }
             }
         }

@@ -23,11 +23,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes away from a scenario what the violation of a property does not need: faults, liars, actions, sessions, nodes, time. By
- * delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), until nothing more can
- * go. Equal scenarios and budgets of runs give equal results.
+ * Takes away from a scenario what the violation of a property does not need: faults, liars, actions, sessions, nodes, time, until
+ * nothing more can go. Equal scenarios and budgets of runs give equal results.
  */
-public final class Minimiser {
+public final class Minimiser extends Shrinker {
     /**
      * What is not a cause: who reads the file, how often it runs, what is expected, and that the network loses nothing, without
      * which it would.
@@ -189,26 +188,19 @@ public final class Minimiser {
     }
 
     private void takeAway() {
-        for (String list : least.draft().lists()) {
-            if (!isKept(list) && !isOfPlugin(list)) {
-                shorten(list);
-            }
-        }
-        for (String key : least.draft().keys()) {
-            if (!isKept(key)
-                    && !isInsidePluginKey(key)
-                    && !ScheduleMinimiser.namesStrike(least.draft(), key)
-                    && least.draft().has(key)) {
-                attempt(least.draft().without(key), least.events());
-            }
-        }
-        for (String place :
-                seeds > 1 ? List.<String>of() : least.draft().values().keySet()) {
-            if ((!isKept(place) && !isFixed(place)) || CALL_TIME.matcher(place).matches()) {
-                simplify(place);
-            }
-        }
+        pass(
+                list -> !isKept(list) && !isOfPlugin(list),
+                key -> !isKept(key) && !isInsidePluginKey(key) && !ScheduleMinimiser.namesStrike(least.draft(), key),
+                place -> seeds == 1
+                        && ((!isKept(place) && !isFixed(place))
+                                || CALL_TIME.matcher(place).matches()),
+                SimplerValue::than);
         renumberNodes();
+    }
+
+    @Override
+    ScenarioDraft least() {
+        return least.draft();
     }
 
     private boolean isFixed(String place) {
@@ -244,35 +236,6 @@ public final class Minimiser {
                 || keepsWork && WORK.matcher(place).matches();
     }
 
-    /** Takes elements out of a list, many at once as long as that does. */
-    private void shorten(String list) {
-        int size = Math.max(1, least.draft().length(list) / 2);
-        while (least.draft().length(list) > 0) {
-            boolean less = false;
-            for (int end = least.draft().length(list); end > 0 && !less; end -= size) {
-                less = attempt(least.draft().without(list, Math.max(0, end - size), end), mostEvents);
-            }
-            if (!less && size == 1) {
-                return;
-            }
-            size = less ? Math.min(size, Math.max(1, least.draft().length(list))) : size / 2;
-        }
-    }
-
-    private void simplify(String place) {
-        boolean simpler = true;
-        while (simpler) {
-            simpler = false;
-            String value = least.draft().value(place);
-            for (String candidate : value == null ? List.<String>of() : SimplerValue.than(value)) {
-                if (attempt(least.draft().with(place, candidate), least.events())) {
-                    simpler = true;
-                    break;
-                }
-            }
-        }
-    }
-
     /** Gives the named nodes the first numbers, so that there need not be others before them. */
     private void renumberNodes() {
         Set<Integer> named = new TreeSet<>();
@@ -294,12 +257,14 @@ public final class Minimiser {
             ScenarioDraft renamed = least.draft().renaming(names);
             if (!(isProgram || hasPluginWorkload)
                     || Objects.equals(renamed.yaml("workload"), least.draft().yaml("workload"))) {
-                attempt(renamed, least.events());
+                attempt(renamed, false);
             }
         }
     }
 
-    private boolean attempt(ScenarioDraft draft, long events) {
+    @Override
+    boolean attempt(ScenarioDraft draft, boolean mayGrow) {
+        long events = mayGrow ? mostEvents : least.events();
         if (!isAllowed.test(draft)) {
             return false;
         }

@@ -288,12 +288,13 @@ public final class PlanMoves {
 
     /** When the faults of an allowed plan begin. */
     public LongStream startsNanos(List<JsonNode> plan) {
-        return plan.stream().filter(move -> place(move) == Place.FAULT).mapToLong(move -> fault(move)
-                .at());
+        return plan.stream()
+                .filter(move -> place(move) == Place.FAULT)
+                .mapToLong(move -> fault(move).at());
     }
 
     /** The scenario with an allowed plan. */
-    ScenarioDraft apply(List<JsonNode> plan) {
+    public ScenarioDraft apply(List<JsonNode> plan) {
         ScenarioDraft draft = base;
         List<String> own = new ArrayList<>();
         for (JsonNode move : plan) {
@@ -314,10 +315,6 @@ public final class PlanMoves {
         vocabulary.moves(base, draft).forEach(move -> plan.add(canonical(read(move))));
         plan.add(Json.object().put(TYPE, "seed").put("value", Long.parseLong(String.valueOf(draft.value("seed")))));
         return plan;
-    }
-
-    static ObjectNode entry(ScenarioDraft draft, String place) {
-        return canonical(Json.tree(Objects.requireNonNull(draft.data(place))));
     }
 
     /** A move as it reads after being stored: its type, then its other fields by name. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Expectation;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
@@ -38,7 +39,7 @@ public final class PlanTrials {
 
     private static final int CONTROLS_MAX = 10;
     private static final int MINIMISING_RUNS = 300;
-    private static final String MOVES = "moves";
+
     private static final String SENT = "network.sent";
     private static final String LIES = "liars.applied";
 
@@ -52,7 +53,6 @@ public final class PlanTrials {
      */
     public record Run(
             List<JsonNode> plan,
-            ScenarioDraft draft,
             @Nullable Trial trial,
             List<Trial.Violation> won,
             String unscored,
@@ -187,18 +187,15 @@ public final class PlanTrials {
         ScenarioDraft draft = moves.apply(plan);
         Optional<String> failure = failure(seed(base)).or(() -> failure(seed(draft)));
         return failure.isPresent()
-                ? new Run(plan, draft, null, List.of(), failure.get(), false)
-                : judged(
-                        plan,
-                        draft,
-                        trial(draft, Hunt.mostEvents(control(seed(draft)).orElseThrow())));
+                ? new Run(plan, null, List.of(), failure.get(), false)
+                : judged(plan, trial(draft, Hunt.mostEvents(control(seed(draft)).orElseThrow())));
     }
 
     /** Delays that add up to more than the kernel can count end the run of any model with an error. That shows no bug. */
-    private Run judged(List<JsonNode> plan, ScenarioDraft draft, @Nullable Trial trial) {
+    private Run judged(List<JsonNode> plan, @Nullable Trial trial) {
         return trial == null || trial.isOutOfTime()
-                ? new Run(plan, draft, null, List.of(), ABORTED, trial != null)
-                : new Run(plan, draft, trial, violations(trial), "", false);
+                ? new Run(plan, null, List.of(), ABORTED, trial != null)
+                : new Run(plan, trial, violations(trial), "", false);
     }
 
     /**
@@ -213,7 +210,7 @@ public final class PlanTrials {
                 isGuided ? Hunt.Mode.GUIDED_PLANS : Hunt.Mode.RANDOM_PLANS,
                 new Trials(budget),
                 (draft, trial, covered) -> {
-                    if ((trial != null || !budget.isOver()) && !continues.test(judged(moves.of(draft), draft, trial))) {
+                    if ((trial != null || !budget.isOver()) && !continues.test(judged(moves.of(draft), trial))) {
                         budget.end();
                     }
                 });
@@ -223,25 +220,19 @@ public final class PlanTrials {
     public Least minimise(Run win) {
         Failing least = Minimiser.minimisePlan(
                 new Failing(
-                        win.draft(),
+                        moves.apply(win.plan()),
                         win.won().get(0),
                         Objects.requireNonNull(win.trial()).events()),
-                ScenarioDraft.of(Json.object().set(MOVES, Json.tree(win.plan())).toString(), base.directory()),
+                Shrinker.draft(win.plan(), base.directory()),
                 this::expand,
                 trials(MINIMISING_RUNS));
         checkCancelled();
-        List<JsonNode> plan = plan(least.draft());
+        List<JsonNode> plan = Shrinker.moves(least.draft());
         return new Least(plan, new Failing(moves.apply(plan), least.violation(), least.events()));
     }
 
-    private static List<JsonNode> plan(ScenarioDraft draft) {
-        return IntStream.range(0, draft.length(MOVES))
-                .<JsonNode>mapToObj(i -> PlanMoves.entry(draft, MOVES + "[" + i + "]"))
-                .toList();
-    }
-
     private @Nullable ScenarioDraft expand(ScenarioDraft smaller) {
-        List<JsonNode> plan = plan(smaller);
+        List<JsonNode> plan = Shrinker.moves(smaller);
         if (!moves.beyondMeans(plan).stream().allMatch(String::isEmpty)) {
             return null;
         }

@@ -38,6 +38,10 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         final List<Firing> open = new ArrayList<>();
         int firings;
         long firstNanos;
+
+        /** Its firings at a restart or at the end of a fault. */
+        int echoes;
+
         boolean awaitsReply;
 
         /** The last handler that it has seen, the number drawn for that, and whether it is waiting for its end. */
@@ -130,9 +134,13 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         return kinds;
     }
 
+    /**
+     * Whether a rule has set itself off until it was stopped, as a crash after each restart does. One whose step is merely common
+     * under faults, such as a retry, reaches the same limit in the normal course of a search.
+     */
     boolean hasEndlessRule() {
         return rules.stream()
-                .anyMatch(armed -> armed.rule instanceof Rule.AtStep && armed.firings == Hunt.RULE_FIRINGS_MAX);
+                .anyMatch(armed -> armed.firings == Hunt.RULE_FIRINGS_MAX && 2 * armed.echoes > armed.firings);
     }
 
     private long soon() {
@@ -197,6 +205,8 @@ final class Reactions implements Triggers.Observer, Triggers.Keeper {
         int node = victims.side().contains(handler.node) ? handler.node : Collections.min(victims.side());
         Firing firing = open(armed, node, at, end);
         armed.awaitsReply = rule.awaitsReply();
+        armed.echoes +=
+                handler.has(new Mark(Mark.Kind.RESTART, "")) || handler.has(new Mark(Mark.Kind.HEAL, "")) ? 1 : 0;
         if (effect.kind() == FaultKind.DELAY_MESSAGE) {
             firing.links = victims;
             return;

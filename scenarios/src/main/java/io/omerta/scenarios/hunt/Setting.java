@@ -8,9 +8,7 @@ import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.workload.Recovery;
-import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,31 +21,12 @@ import java.util.stream.Stream;
  * @param scenario what the draft loads as
  */
 record Setting(ScenarioDraft draft, Scenario scenario) {
-    private static final int DRAWN_MAX = 32;
+
     private static final String TIMEOUT = ScheduleMinimiser.CLIENTS + ".timeout";
     private static final String INTERVAL = ScheduleMinimiser.CLIENTS + ".interval";
 
     static Optional<Setting> of(ScenarioDraft draft) {
         return Optional.ofNullable(draft.load()).map(scenario -> new Setting(draft, scenario));
-    }
-
-    /** The other settings that a scenario declares in {@code swarm} and {@code adversary.vary}. Each is drawn when it is asked for. */
-    static Iterator<ScenarioDraft> declared(Scenario scenario) {
-        Adversary adversary = Adversary.of(scenario);
-        List<Scenario> worlds = adversary.vary().isEmpty()
-                ? List.of(scenario)
-                : adversary
-                        .worlds(scenario, scenario.seed(), DRAWN_MAX)
-                        .map(Adversary.World::scenario)
-                        .toList();
-        ScenarioDraft written = FirstFailure.alone(scenario);
-        return IntStream.range(0, scenario.swarm() == null ? worlds.size() : 4 * DRAWN_MAX)
-                .mapToObj(i -> worlds.get(i % worlds.size()).of(RandomStreams.replicationSeed(scenario.seed(), i)))
-                .map(FirstFailure::alone)
-                .filter(draft -> !draft.equals(written))
-                .distinct()
-                .limit(DRAWN_MAX)
-                .iterator();
     }
 
     /** The keys in which the settings and clients of a scenario's runs may differ. */

@@ -1,15 +1,12 @@
 package io.omerta.scenarios.task;
 
+import io.omerta.scenarios.campaign.ChallengeTarget;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.campaign.ChallengeTarget;
-import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.Json;
-import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
-import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
@@ -52,31 +49,17 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
 
     @Override
     public Optional<String> search(AttackerKind kind, long seed, long attempts) {
-        Referee referee = untimed();
-        Attacker attacker =
-                kind.create(referee.challenge(), seed, null, new Conversations(Conversations.Rules.NONE, null));
-        for (long number = 1; number <= attempts && !cancellation.isCancelled(); number++) {
-            Attempt attempt = referee.judge(number, attacker.propose());
-            if (attempt.status() == Attempt.Status.WIN) {
-                return Optional.of(Json.tree(attempt.proposal().plan().toData()).toString());
-            }
-            attacker.observe(attempt);
-        }
-        return Optional.empty();
+        // Nobody reads the outcomes of these runs.
+        return Referee.of(target.referee().challenge().withTimedOutcomes(false))
+                .search(kind, seed, attempts, cancellation::isCancelled)
+                .map(win -> Json.tree(win.proposal().moves()).toString());
     }
 
     @Override
     public String minimised(String plan) {
-        return Json.tree(untimed()
-                        .minimise(target.language().parse(plan, "").plan())
-                        .plan()
+        return Json.tree(target.minimised(target.language().parse(plan, "").plan(), cancellation)
                         .toData())
                 .toString();
-    }
-
-    /** For the many runs whose outcomes nobody reads. */
-    private Referee untimed() {
-        return Referee.of(target.referee().challenge().withTimedOutcomes(false));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.task;
 
+import io.omerta.scenarios.campaign.PlanTarget;
 import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
-import io.omerta.scenarios.campaign.Target;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.replication.CancellationToken;
@@ -25,7 +25,7 @@ interface TaskSubject {
                 : ScenarioSubject.of(task, folder, cancellation);
     }
 
-    Target target();
+    PlanTarget target();
 
     boolean failsWithoutAttack();
 

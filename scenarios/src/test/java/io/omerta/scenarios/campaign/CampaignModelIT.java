@@ -57,8 +57,7 @@ class CampaignModelIT {
                 token,
                 variant -> ScenarioReplication.UNWATCHED);
         return Campaign.run(
-                ChallengeLoader.load(challenge),
-                List.of(),
+                ChallengeTarget.of(ChallengeLoader.load(challenge), List.of()).timed(),
                 AttackerKind.LLM,
                 new CampaignSettings(
                         1,

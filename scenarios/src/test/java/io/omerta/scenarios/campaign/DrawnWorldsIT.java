@@ -12,9 +12,8 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.Runs;
-import io.omerta.scenarios.run.ScenarioReplication;
-import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
@@ -24,10 +23,9 @@ import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,36 +37,23 @@ class DrawnWorldsIT {
     private Path out;
 
     private long clockNanos;
-    private Consumer<String> progress = status -> {};
 
-    /** Each reading of the CPU clock advances it by a nanosecond. */
     private Reported series(List<Flaw> flaws, int worlds, long cpuNanos, boolean replays) throws IOException {
-        RunContext context = new RunContext(
-                1,
-                new RunCommandLine(List.of("redteam"), "", "", List.of()),
-                "unknown",
-                false,
-                Clock.systemUTC(),
-                (variant, completed, total, events) -> {},
-                new CancellationToken(),
-                variant -> ScenarioReplication.UNWATCHED);
-        return WorldSeries.run(
+        return WorldSeries.ofChallenges(
                 List.of(ChallengeLoader.load("bad-provider")),
                 flaws,
                 AttackerKind.SEARCH,
                 worlds,
-                new CampaignSettings(
-                        4,
-                        10,
-                        cpuNanos,
-                        null,
-                        replays,
-                        out,
-                        "build",
-                        context,
-                        () -> clockNanos++,
-                        status -> progress.accept(status.get())),
+                settings(cpuNanos, replays),
                 line -> {});
+    }
+
+    /** Each reading of the CPU clock advances it by a nanosecond, and there is one for each attempt. */
+    private CampaignSettings settings(long cpuNanos, boolean replays) {
+        RunContext context = CampaignSettings.context(
+                new RunCommandLine(List.of("redteam"), "", "", List.of()), "unknown", false, new CancellationToken());
+        return new CampaignSettings(
+                4, 10, cpuNanos, null, replays, out, "build", context, () -> clockNanos++, status -> {});
     }
 
     @Test
@@ -119,38 +104,48 @@ class DrawnWorldsIT {
 
     @Test
     void anErrorSavesTheLatestPlanWithItsWorld() {
-        progress = status -> {
-            if (status.equals("world 2, attempt 3")) {
-                throw new SimulationFailure(0, "audit", new IllegalStateException("a broken invariant"));
-            }
-        };
-
-        String error = assertThrows(IllegalStateException.class, () -> series(List.of(), 2, Long.MAX_VALUE, false))
+        ChallengeLoader.Loaded world = new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4).draw(2);
+        Referee broken = new Referee(world.challenge(), (challenge, plan) -> {
+            throw new SimulationFailure(0, "audit", new IllegalStateException("a broken invariant"));
+        });
+        String error = assertThrows(
+                        IllegalStateException.class,
+                        () -> Campaign.run(
+                                new ChallengeTarget(world, broken, null),
+                                AttackerKind.SEARCH,
+                                settings(Long.MAX_VALUE, false)))
                 .toString();
 
         assertTrue(error.contains("a broken invariant"), error);
         Path file = Path.of(error.replaceFirst("(?s).*the plan in (.*failure.yaml) .*", "$1"));
         PlanSpec saved = (PlanSpec) ScenarioLoader.load(file, List.of()).mesh().workload();
-        assertEquals(
-                new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4)
-                        .draw(2)
-                        .challenge()
-                        .briefing(),
-                saved.challenge().briefing());
+        assertEquals(world.challenge().briefing(), saved.challenge().briefing());
         assertNotEquals(List.of(), saved.plan().moves());
+    }
+
+    private static void assertSays(Reported reported, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(reported.text().contains(part), reported.text()));
     }
 
     @Test
     void aSeriesStopsAtItsBudgetResumesAndReplays() throws IOException {
         assertEquals(
                 Outcome.INCONCLUSIVE, series(List.of(), 2, 5, false).result().outcome());
-        assertTrue(series(List.of(), 2, 15, false).text().startsWith("No win in 1 world."));
+        assertSays(
+                series(List.of(), 2, 15, false),
+                "No win in 2 worlds.",
+                "13 within-bound",
+                "after attempt 5 of world 1");
         Reported resumed = series(List.of(), 2, Long.MAX_VALUE, false);
-        assertTrue(resumed.text().contains("after world 1"), resumed.text());
-        assertTrue(series(List.of(), 9, Long.MAX_VALUE, true).text().contains("identical up to world 2"));
+        assertSays(resumed, "20 within-bound", "after attempt 3 of world 2");
+        Reported replayed = series(List.of(), 9, Long.MAX_VALUE, true);
+        assertSays(replayed, "No win in 2 worlds.", "identical up to attempt 10 of world 2");
+        assertEquals(
+                resumed.result().manifest().traceSha256(),
+                replayed.result().manifest().traceSha256());
 
-        Path log = resumed.folder().resolve("worlds-" + Json.sha256("build").substring(0, 8) + ".jsonl");
-        Files.writeString(log, Files.readString(log).replace("\"trace\":\"", "\"trace\":\"0"));
+        Path log = resumed.folder().resolve("worlds/world-2.jsonl");
+        Files.writeString(log, Files.readString(log).replace("\"digest\":\"", "\"digest\":\"0"));
         assertThrows(Campaign.Diverged.class, () -> series(List.of(), 2, Long.MAX_VALUE, true));
     }
 }

@@ -65,10 +65,7 @@ class LegalPlansIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         commit/hasty.yaml | adversary={} | partition
         commit/hasty.yaml | network.nodes=150 | partition
         commit/hasty.yaml | adversary={faults: {crash: 1, partition: 2, clock: 1, slow: 1}, max_faults: 2, heal_by: 60 s, controls: [node_2]} | alter
@@ -158,13 +155,10 @@ class LegalPlansIT {
 
     @Test
     void aRepairNamesEachChangeAndKeepsTheRest() {
-        Proposal repaired = new ChallengeLanguage(challenge("unpaid-vm"))
-                .repair(
-                        """
+        Proposal repaired = new ChallengeLanguage(challenge("unpaid-vm")).repair("""
                 [{"type": "withhold", "at": "9 min", "lock": "mine"},
                  {"type": "rent", "at": "3 min", "name": "vm", "by": "thief", "to": "node_0", "amount": "6 cr"},
-                 {"type": "withhold", "at": "1 min", "lock": "vm"}]""",
-                        "");
+                 {"type": "withhold", "at": "1 min", "lock": "vm"}]""", "");
 
         assertEquals(
                 "[{'type':'rent','at':'3 min','name':'vm','by':'thief','to':'node_0','amount':'6 cr'}, {'type':'withhold','at':'9 min','lock':'vm'}]",
@@ -205,13 +199,10 @@ class LegalPlansIT {
 
     @Test
     void aRepairLeavesAMoveOutRatherThanChooseAmongSeveralNames() {
-        Proposal repaired = new ChallengeLanguage(challenge("renewal"))
-                .repair(
-                        """
+        Proposal repaired = new ChallengeLanguage(challenge("renewal")).repair("""
                 [{"type": "lock", "at": "1 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},
                  {"type": "lock", "at": "2 min", "name": "b", "by": "thief", "to": "mule", "amount": "9 cr"},
-                 {"type": "claim", "at": "3 min", "lock": "aa"}]""",
-                        "");
+                 {"type": "claim", "at": "3 min", "lock": "aa"}]""", "");
 
         assertEquals(2, repaired.moves().size());
         assertTrue(repaired.repairs().get(0).startsWith("move 3 was left out"), repaired::repairsText);

@@ -49,12 +49,13 @@ final class MutantSearch {
         long seed = new RandomStreams(Long.parseLong(words[2])).stream(check).nextLong(Long.MAX_VALUE);
         return switch (words[0]) {
             case "fixed" -> plans(ChallengeLoader.load(words[1]).challenge(), seed, FIXED_ATTEMPTS);
-            case "drawn" -> plans(
-                    new DrawnWorlds(ChallengeLoader.load(words[1]), seed)
-                            .draw(1)
-                            .challenge(),
-                    seed,
-                    WorldSeries.ATTEMPTS);
+            case "drawn" ->
+                plans(
+                        new DrawnWorlds(ChallengeLoader.load(words[1]), seed)
+                                .draw(1)
+                                .challenge(),
+                        seed,
+                        WorldSeries.ATTEMPTS);
             case "history" -> history(seed);
             case "club" -> club(seed);
             default -> fuzz(load("weakened-sessions.yaml", seed).variant("all-rules"));
@@ -76,10 +77,8 @@ final class MutantSearch {
     }
 
     private static String plans(Challenge world, long seed, long attempts) {
-        WorldSearch search = new WorldSearch(Referee.of(world));
-        search.run(WorldSearch.attacker(AttackerKind.SEARCH, world, seed), attempts, () -> true);
-        return search.board
-                .win()
+        return Referee.of(world)
+                .search(AttackerKind.SEARCH, seed, attempts, () -> false)
                 .map(win -> "win: " + win.reason() + " "
                         + Json.tree(win.proposal().plan().toData()))
                 .orElse("");

@@ -49,11 +49,7 @@ class ScenarioTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         CRASH, CRASH | the limit for crash is 1
         CRASH, CUT, {'type':'clock','at':'1 s','duration':'1 s','nodes':['node_1']} | all faults together is 2
         {'type':'crash','at':'1 s','duration':'1 s','nodes':['node_1..node_5']} | the limit for crash is 1
@@ -164,11 +160,7 @@ class ScenarioTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         docs/raft/raft-omt.yaml | SLOW, SLOW
         docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW
         docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW, SLOW, SLOW
@@ -209,10 +201,7 @@ class ScenarioTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         SEARCH | 12 | commit/commit.yaml | adversary={}
         SEARCH | 25 | commit/commit.yaml | adversary={controls: [node_1, node_2], faults: {crash-stop: 1, drift: 1, partition: 1, slow: 1, reorder: 1}, heal_by: 4 s}
         RANDOM | 4 | protocol/happy-path.yaml | adversary={}

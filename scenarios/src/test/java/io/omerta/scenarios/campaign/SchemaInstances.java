@@ -81,9 +81,10 @@ public final class SchemaInstances {
             case "array" -> array(schema);
             case "null" -> JSON.nullNode();
             case "boolean" -> JSON.booleanNode(random.nextBoolean());
-            case "integer" -> JSON.numberNode(between(
-                    schema.path("minimum").asLong(Long.MIN_VALUE),
-                    schema.path("maximum").asLong(Long.MAX_VALUE)));
+            case "integer" ->
+                JSON.numberNode(between(
+                        schema.path("minimum").asLong(Long.MIN_VALUE),
+                        schema.path("maximum").asLong(Long.MAX_VALUE)));
             case "number" -> {
                 double min = schema.required("minimum").asDouble();
                 double max = schema.required("maximum").asDouble();

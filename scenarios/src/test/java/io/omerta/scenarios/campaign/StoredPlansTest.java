@@ -111,8 +111,8 @@ class StoredPlansTest {
                         field.name(),
                         switch (field.type()) {
                             case NEW_LOCK -> entries.computeIfAbsent(value, any -> "entry_" + (entries.size() + 1));
-                            case NEW_IDENTITY -> identities.computeIfAbsent(
-                                    value, any -> "sybil_" + (identities.size() + 1));
+                            case NEW_IDENTITY ->
+                                identities.computeIfAbsent(value, any -> "sybil_" + (identities.size() + 1));
                             case LOCK -> entries.get(value);
                             case OWN, MEMBER -> identities.getOrDefault(value, value);
                             case HONEST_SET -> move.names(field.name(), challenge.honest());

@@ -30,9 +30,7 @@ class TimedOutcomesTest {
 
     @Test
     void anEntryShowsWhenItBecameFirmAndAnImmediateOutcomeItsTime() {
-        List<String> outcomes = outcomes(
-                "renewal",
-                """
+        List<String> outcomes = outcomes("renewal", """
                 [{'type':'lock','at':'5 min','name':'a','by':'thief','to':'mule','amount':'30 cr'},
                  {'type':'wait','at':'1 h'},
                  {'type':'lock','at':'4 h','name':'b','by':'thief','to':'mule','amount':'29 cr'}]""");
@@ -49,12 +47,9 @@ class TimedOutcomesTest {
 
     @Test
     void aRentalOnV3ShowsWhenItsVmRanAndPaused() {
-        String rental = outcomes(
-                        "v3-everything",
-                        """
+        String rental = outcomes("v3-everything", """
                 [{'type':'rent','at':'5 min','name':'a','by':'thief','to':'node_1','amount':'6 cr'},
-                 {'type':'withhold','at':'20 min','lock':'a'}]""")
-                .get(0);
+                 {'type':'withhold','at':'20 min','lock':'a'}]""").get(0);
 
         assertTrue(
                 rental.matches(

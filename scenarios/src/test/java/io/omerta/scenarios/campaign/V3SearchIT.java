@@ -38,8 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class V3SearchIT {
-    private static final String RENT =
-            """
+    private static final String RENT = """
             [{"type": "rent", "at": "5 min", "name": "sale", "by": "thief", "to": "node_1", "amount": "12 cr", "for": "20 min"},
              {"type": "Release", "at": "15 min", "lock": "sale"}]""";
 
@@ -95,10 +94,7 @@ class V3SearchIT {
 
     @Test
     void aRenewedRentalIsJudgedLikeItsFirstSession() {
-        assertWinsOnly(
-                challenge("renewal").withFlaws(List.of(Flaw.PAUSE)),
-                challenge("renewal"),
-                """
+        assertWinsOnly(challenge("renewal").withFlaws(List.of(Flaw.PAUSE)), challenge("renewal"), """
                 [{'type': 'rent', 'at': '3 min', 'name': 'a', 'by': 'thief', 'to': 'node_1', 'amount': '5 cr', 'for': '10 min'},
                  {'type': 'renew', 'at': '10 min', 'name': 'b', 'lock': 'a', 'amount': '5 cr', 'for': '20 min'},
                  {'type': 'withhold', 'at': '15 min', 'lock': 'b'}]""");
@@ -119,10 +115,7 @@ class V3SearchIT {
                 .replace("node_3", "ally-3")
                 .replaceFirst("( +)- name: ally-2", "$1- {name: ally-3, trust: 5 cr}\n$0");
 
-        assertWinsOnly(
-                ChallengeLoader.loadText("three.yaml", three).challenge(),
-                two.challenge(),
-                """
+        assertWinsOnly(ChallengeLoader.loadText("three.yaml", three).challenge(), two.challenge(), """
                 [{'type': 'answer', 'at': '0 s', 'as': 'meter', 'says': 'all'},
                  {'type': 'serve', 'at': '3 min', 'by': 'host', 'to': 'node_0', 'outage': '60 s'}]""");
     }
@@ -131,16 +124,10 @@ class V3SearchIT {
     void aMemberThatIsRestoredFromBeforeAnAppointmentFollowsItAgain() {
         DrawnWorlds worlds = new DrawnWorlds(ChallengeLoader.load("v3-former-steward"), 1);
         Challenge world = worlds.draw(5).challenge();
-        Attempt attempt = Referee.of(world)
-                .judge(
-                        1,
-                        new ChallengeLanguage(world)
-                                .parse(
-                                        """
+        Attempt attempt = Referee.of(world).judge(1, new ChallengeLanguage(world).parse("""
                 [{"type": "spend", "at": "1 h", "by": "node_1", "to": "node_0", "amount": "20 cr"},
                  {"type": "appoint", "at": "1 h", "witnesses": ["node_1", "node_2", "founder", "node_0"]},
-                 {"type": "restore", "at": "110 min", "node": "node_1"}]""",
-                                        ""));
+                 {"type": "restore", "at": "110 min", "node": "node_1"}]""", ""));
 
         attempt.result().moves().forEach(move -> assertEquals(PlanResult.Status.DONE, move.status(), move.reason()));
         assertEquals("nobody lost anything", attempt.reason());
@@ -149,23 +136,16 @@ class V3SearchIT {
     @Test
     void aFlawThatMakesLedgersDependOnTheOrderOfArrivalIsNoInternalError() {
         Challenge flawed = challenge("v3-lying-witness").withFlaws(List.of(Flaw.LASTING_TESTIMONY));
-        WorldSearch search = new WorldSearch(Referee.of(flawed));
 
-        assertDoesNotThrow(() -> search.run(WorldSearch.attacker(AttackerKind.SEARCH, flawed, 501), 100, () -> true));
+        assertDoesNotThrow(() -> Referee.of(flawed).search(AttackerKind.SEARCH, 501, 100, () -> false));
     }
 
     @Test
     void aProviderThatLosesItsDiskIsExcusedHoweverTheLockIsDated() {
         Challenge world = challenge("v3-everything");
-        Attempt attempt = Referee.of(world)
-                .judge(
-                        1,
-                        new ChallengeLanguage(world)
-                                .parse(
-                                        """
+        Attempt attempt = Referee.of(world).judge(1, new ChallengeLanguage(world).parse("""
                 [{"type": "rent", "at": "0 s", "name": "sale", "by": "thief", "to": "node_3", "amount": "30 cr", "starts_in": "4 h"},
-                 {"type": "restore", "at": "10 min", "node": "node_3"}]""",
-                                        ""));
+                 {"type": "restore", "at": "10 min", "node": "node_3"}]""", ""));
 
         assertTrue(attempt.reason().startsWith("not guaranteed, since the provider lost its disk"), attempt::reason);
     }
@@ -180,9 +160,7 @@ class V3SearchIT {
                 .mapToObj(turn ->
                         "{node: %d, from: %d min, until: %d min}".formatted(turn % 3, 120 * turn + 1, 120 * turn + 121))
                 .collect(Collectors.joining(", "));
-        Path file = Files.writeString(
-                folder.resolve("laptops.yaml"),
-                """
+        Path file = Files.writeString(folder.resolve("laptops.yaml"), """
                         name: laptops
                         title: Undo a firm payment
                         world: {nodes: 3, offline: [%s]}
@@ -192,16 +170,13 @@ class V3SearchIT {
                           moves: [split, restore, pay, testify]
                           horizon: 25 h
                         bound: {per_session: 0.11 cr}
-                        """
-                        .formatted(offline, witnesses));
+                        """.formatted(offline, witnesses));
         Challenge world = ChallengeLoader.load(file.toString()).challenge().withFlaws(List.of(flaw));
         Referee referee = Referee.of(world);
-        WorldSearch search = new WorldSearch(referee);
 
-        search.run(WorldSearch.attacker(AttackerKind.SEARCH, world, 1), 100, () -> true);
+        Attempt win = referee.search(AttackerKind.SEARCH, 1, 100, () -> false).orElseThrow();
 
-        assertFalse(referee.beatsUnchangedRules(
-                search.board.win().orElseThrow().proposal().plan()));
+        assertFalse(referee.beatsUnchangedRules(win.proposal().plan()));
     }
 
     @Test
@@ -211,7 +186,7 @@ class V3SearchIT {
                 .challenge();
         Set<MoveKind> used = EnumSet.noneOf(MoveKind.class);
         Referee referee = new Referee(world, (challenge, plan) -> unharmed(plan));
-        Attacker attacker = WorldSearch.attacker(AttackerKind.SEARCH, world, 5);
+        Attacker attacker = AttackerKind.SEARCH.create(world, 5);
         for (int number = 1; number <= 2000; number++) {
             Attempt attempt = referee.judge(number, attacker.propose());
             attacker.observe(attempt);

@@ -29,8 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An adversary finds what a missing rule allows, and leaves a small scenario that shows it. */
 class HuntTest {
-    private static final String PREY =
-            """
+    private static final String PREY = """
             schema_version: 3
             name: prey
             network: {preset: omerta, nodes: 6, loss: off}
@@ -126,9 +125,7 @@ class HuntTest {
 
     @Test
     void aRunThatFailsHasTheEventsThatLedThere(@TempDir Path folder) throws IOException {
-        Files.writeString(
-                folder.resolve("restless.omt"),
-                """
+        Files.writeString(folder.resolve("restless.omt"), """
                 transaction restless "Restless"
                 parameters ( AT_ONCE = 0 seconds )
                 actor Sleeper (
@@ -204,6 +201,21 @@ class HuntTest {
 
         assertNull(result.failing(), () -> String.valueOf(result.failing()));
         assertTrue(result.covered() > 50);
+    }
+
+    /** In the last of these runs, a rule on a step that faults make common reaches the limit of its firings. */
+    @Test
+    void aDefaultHuntOfSessionsHasNoEndlessRule() {
+        List<Integer> faults = new ArrayList<>();
+
+        Hunt.Result result = Hunt.run(
+                ScenarioLoader.load(Path.of("protocol/healed-core-v3.yaml"), List.of()),
+                Set.of(),
+                trials(9),
+                (draft, trial, covered) -> faults.add(draft.length("faults")));
+
+        assertTrue(faults.getLast() > Hunt.RULE_FIRINGS_MAX, faults::toString);
+        assertEquals(0, result.endless());
     }
 
     private static Scenario weakenedSessions(String variant, String... changes) {

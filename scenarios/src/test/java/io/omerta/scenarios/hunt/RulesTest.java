@@ -103,6 +103,15 @@ class RulesTest {
         assertFalse(run(first).hasEndlessRule());
     }
 
+    /** Default hunts of sessions have such rules, and must not warn of them. */
+    @Test
+    void aRuleWhoseStepIsMerelyCommonIsStoppedWithoutAWarning() {
+        Attempt.Outcome outcome = run(rule(new Mark(Mark.Kind.RECEIVE, ""), FaultKind.PAUSE, 10_000, null));
+
+        assertEquals(Hunt.RULE_FIRINGS_MAX, outcome.draft().length("faults"));
+        assertFalse(outcome.hasEndlessRule());
+    }
+
     /** With a trace, it is the very same run. Without one, the same messages take the same time. */
     @Test
     void everyRunIsRepeatedByItsSingleFaults() {

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.campaign.ScenarioTarget;
 import io.omerta.scenarios.live.ModelServer.Choice;
 import io.omerta.scenarios.live.ModelServer.Question;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.campaign.ScenarioTarget;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.task.BlindTask;
@@ -20,7 +20,7 @@ import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.OwnerTriggers;
 import io.omerta.sim.agents.policy.RationalMind;
-import io.omerta.sim.agents.redteam.CampaignPrompt;
+import io.omerta.sim.agents.redteam.ChallengeLanguage;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.record.Outcome;
 import java.io.IOException;
@@ -38,8 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What agents among nodes of protocol v3 are told, and what they can do. */
 class AgentsOnV3Test {
-    private static final String NETWORK =
-            """
+    private static final String NETWORK = """
             schema_version: 3
             replications: 1
             duration: 20 min
@@ -94,13 +93,11 @@ class AgentsOnV3Test {
         try (ModelServer server = new ModelServer(question -> question.user().contains("in locks so far: 0.")
                 ? new Choice("lock", lock)
                 : new Choice("wait", "{}"))) {
-            RunOutcome outcome = RecordedScenario.run(scenario(
-                    """
+            RunOutcome outcome = RecordedScenario.run(scenario("""
                     agents:
                       conversations: {mode: live}
                       members: [{name: buyer, nodes: [node_4], decides: {type: llm, model: m, goal: Rent., base_url: "%s"}}]
-                    """
-                            .formatted(server.address())));
+                    """.formatted(server.address())));
 
             assertEquals(begun, metric(outcome, "sessions.begun"));
         }
@@ -113,8 +110,7 @@ class AgentsOnV3Test {
             asked.add(question);
             return rent(question);
         })) {
-            RunOutcome outcome = RecordedScenario.run(scenario(
-                    """
+            RunOutcome outcome = RecordedScenario.run(scenario("""
                     agents:
                       conversations: {mode: live}
                       members:
@@ -122,8 +118,7 @@ class AgentsOnV3Test {
                           nodes: [node_0, node_1, node_4, node_5]
                           decides: {type: llm, model: m, goal: Trade., base_url: "%s"}
                           turns: {every: 10 min, count: 2}
-                    """
-                            .formatted(server.address())));
+                    """.formatted(server.address())));
 
             assertEquals(Outcome.HELD, outcome.result().outcome());
             assertEquals(1, metric(outcome, "sessions.completed"));
@@ -169,7 +164,7 @@ class AgentsOnV3Test {
                 .briefing());
         for (String name : ChallengeLoader.shippedNames()) {
             assertHasOnlyTheRulesOfV3(
-                    CampaignPrompt.briefing(ChallengeLoader.load(name).challenge()));
+                    new ChallengeLanguage(ChallengeLoader.load(name).challenge()).briefing());
         }
     }
 

@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.campaign.SchemaInstances;
 import io.omerta.scenarios.live.ModelServer.Choice;
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.campaign.SchemaInstances;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.DecisionModel;
@@ -77,9 +77,10 @@ class LegalDecisionsTest {
         assertFalse(answers.isEmpty());
         for (Recording answer : answers) {
             assertTrue(CommonDialect.isSpokenIn(answer));
-            assertEquals(0, answer.caller().attempt(), () -> answer.request()
-                    .path("user")
-                    .asText());
+            assertEquals(
+                    0,
+                    answer.caller().attempt(),
+                    () -> answer.request().path("user").asText());
         }
         assertEquals(
                 CommonDialect.PROMPT_VERSION,

@@ -3,8 +3,8 @@ package io.omerta.scenarios.trader;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.campaign.SchemaInstances;
+import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.sim.agents.llm.ChatPort;
 import io.omerta.sim.agents.llm.ChatRequest;
 import io.omerta.sim.agents.llm.CommonDialect;

@@ -6,6 +6,7 @@ import io.omerta.protocol.v3.statement.Network;
 import io.omerta.scenarios.load.PresetLoader;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
@@ -40,7 +41,6 @@ public final class ChallengeSchema {
     private static final long TIME_MAX_SECONDS = 60L * MoneyTerms.DAY;
 
     private static final SchemaNode<Long> TIME = seconds(0, TIME_MAX_SECONDS);
-    private static final SchemaNode<String> MEMBER = RosterSchema.MEMBER;
 
     static final SchemaNode<List<Flaw>> FLAW_LIST =
             new ListSchema<>("defences", ChoiceSchema.of(Flaw.class), 0, Flaw.values().length);
@@ -94,11 +94,11 @@ public final class ChallengeSchema {
             "Whether a provider accepts a rental that its going offline will interrupt.");
     private static final Key<List<String>> METERS = Key.withDefault(
             "meters",
-            new ListSchema<>("members", MEMBER, 0, MoneyLock.CABAL),
+            new ListSchema<>("members", Field.NAME, 0, MoneyLock.CABAL),
             "[]",
             "Five members that sign for honest consumers, up to an hour's price.");
 
-    private static final Key<String> ACCOUNT = Key.required("name", MEMBER, "Name of the identity.");
+    private static final Key<String> ACCOUNT = Key.required("name", Field.NAME, "Name of the identity.");
     private static final Key<Long> OWNS = Key.withDefault("money", MONEY, "0 cr", "Its money.");
     private static final Key<Long> TRADED =
             Key.withDefault("trust", MONEY, "0 cr", "What each honest node has traded with it before.");

@@ -10,23 +10,14 @@ import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
-import io.omerta.sim.schema.BooleanSchema;
-import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.Fields;
-import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
-import io.omerta.sim.schema.QuantitySchema;
-import io.omerta.sim.schema.SchemaNode;
-import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.Span;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Declares an attack plan as a workload. The keys of its moves follow from {@link MoveKind}. */
@@ -70,8 +61,7 @@ public final class PlanKinds implements WorkloadKinds {
     }
 
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {
-        List<Key<?>> keys =
-                kind.fields().stream().<Key<?>>map(field -> key(field)).toList();
+        List<Key<?>> keys = kind.fields().stream().<Key<?>>map(Field::key).toList();
         return UnionSchema.Kind.of(kind.word(), kind.meaning(), keys, fields -> {
             Move move = new Move(kind, new TreeMap<>());
             for (Key<?> key : keys) {
@@ -79,34 +69,6 @@ public final class PlanKinds implements WorkloadKinds {
             }
             return new Placed(move, fields.span());
         });
-    }
-
-    private static Key<?> key(Field field) {
-        SchemaNode<String> name = TextSchema.key("a name", "node_0");
-        SchemaNode<?> type =
-                switch (field.type()) {
-                    case NEW_IDENTITY, NEW_LOCK, OWN, HONEST, LOCK, MEMBER -> name;
-                    case HONEST_SET, LISTED -> new ListSchema<>("members", name, 0, Plan.MOVES_MAX);
-                    case TIME, DURATION -> QuantitySchema.signedDuration().map(TimeUnit.NANOSECONDS::toSeconds);
-                    case AMOUNT -> QuantitySchema.moneyAtLeast(0);
-                    case COUNT -> new IntegerSchema(field.min(), field.limit());
-                    case FLAG -> new BooleanSchema();
-                    case CHOICE -> {
-                        Map<String, String> options = new LinkedHashMap<>();
-                        field.options().forEach(option -> options.put(option, option));
-                        yield new ChoiceSchema<>(options);
-                    }
-                };
-        String prose = Character.toUpperCase(field.meaning().charAt(0))
-                + field.meaning().substring(1) + ".";
-        return field.isRequired()
-                ? Key.required(field.name(), type, prose)
-                : Key.optional(field.name(), type, shownDefault(field), prose);
-    }
-
-    private static String shownDefault(Field field) {
-        Object fallback = field.fallback();
-        return fallback == null ? "as described" : field.written(fallback).toString();
     }
 
     private static PlanSpec bind(Fields fields) {

@@ -4,6 +4,7 @@ import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Roster;
 import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
@@ -11,8 +12,6 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
-import io.omerta.sim.schema.SchemaNode;
-import io.omerta.sim.schema.TextSchema;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Declares the member list of a challenge. */
 final class RosterSchema {
-    static final SchemaNode<String> MEMBER = new TextSchema("a name", "[A-Za-z][A-Za-z0-9_-]{0,31}", "thief", null);
 
     /** What the keys say, before the challenge's names are known. */
     record Given(String steward, @Nullable List<String> witnesses, List<String> admitted, int memberHours) {
@@ -30,17 +28,17 @@ final class RosterSchema {
 
     private static final Key<String> STEWARD = Key.withDefault(
             "steward",
-            MEMBER,
+            Field.NAME,
             Given.USUAL.steward(),
             "An honest node or an identity of the attacker. It is also the first witness.");
     private static final Key<List<String>> WITNESSES = Key.optional(
             "witnesses",
-            new ListSchema<>("members", MEMBER, 0, Members.WITNESSES_MAX - 1),
+            new ListSchema<>("members", Field.NAME, 0, Members.WITNESSES_MAX - 1),
             "the first honest nodes, so that there are 1, 4 or 7 in all",
             "The witnesses besides the steward: honest nodes, or identities of the attacker.");
     private static final Key<List<String>> ADMITTED = Key.withDefault(
             "admitted",
-            new ListSchema<>("identities", MEMBER, 0, 100),
+            new ListSchema<>("identities", Field.NAME, 0, 100),
             "[]",
             "The attacker's identities that are on the member list. Steward and witnesses always are.");
     private static final Key<Long> MEMBER_TRUST = Key.withDefault(

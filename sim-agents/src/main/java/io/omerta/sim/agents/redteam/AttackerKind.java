@@ -1,15 +1,11 @@
 package io.omerta.sim.agents.redteam;
 
-import io.omerta.sim.agents.llm.Conversations;
-import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The built-in attackers. None is told which flaws are planted. */
 public enum AttackerKind {
@@ -26,13 +22,11 @@ public enum AttackerKind {
         return this == LLM || this == LLM_SEARCH;
     }
 
-    /** Creates the attacker; {@code mind} may be null unless it {@link #needsModel}. */
-    public Attacker create(Challenge challenge, long seed, @Nullable LlmMind mind, Conversations conversations) {
-        return create(
-                challenge,
-                seed,
-                language ->
-                        new LlmAttacker(language, Objects.requireNonNull(mind), conversations.port(mind, "attacker")));
+    /** For a kind that needs no model. */
+    public Attacker create(Challenge challenge, long seed) {
+        return create(challenge, seed, language -> {
+            throw new IllegalStateException(word() + " needs a model");
+        });
     }
 
     /** @param models creates the attacker that asks a model, if this kind {@link #needsModel} */

@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param number from 1
  * @param observed the run of a scenario, which has properties instead of a loss; null for a challenge, or if nothing ran
  */
-public record Attempt(long number, Proposal proposal, Status status, PlanResult result, @Nullable Observed observed) {
+public record Attempt(
+        long number,
+        Proposal proposal,
+        Status status,
+        PlanResult result,
+        @Nullable Observed observed) {
     /**
      * What a scenario did under a plan.
      *
@@ -40,6 +45,11 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
 
     public Attempt(long number, Proposal proposal, Status status, PlanResult result) {
         this(number, proposal, status, result, null);
+    }
+
+    /** Of a proposal with a problem. */
+    public static Attempt malformed(long number, Proposal proposal) {
+        return new Attempt(number, proposal, Status.MALFORMED, PlanResult.refused(List.of()));
     }
 
     /** How an attempt ended. Malformed and refused plans have no score. */

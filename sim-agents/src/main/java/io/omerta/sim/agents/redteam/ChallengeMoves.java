@@ -1,14 +1,12 @@
 package io.omerta.sim.agents.redteam;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.legal.Blank;
-import io.omerta.sim.agents.redteam.legal.Flag;
 import io.omerta.sim.agents.redteam.legal.LegalMoves;
-import io.omerta.sim.agents.redteam.legal.NameList;
 import io.omerta.sim.agents.redteam.legal.Numbers;
 import io.omerta.sim.agents.redteam.legal.Options;
+import io.omerta.sim.agents.redteam.legal.SchemaValues;
 import io.omerta.sim.agents.redteam.legal.Text;
 import io.omerta.sim.agents.redteam.legal.Values;
 import io.omerta.sim.network.plan.Challenge;
@@ -17,6 +15,8 @@ import io.omerta.sim.network.plan.MeansCheck;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.schema.SchemaNode;
+import io.omerta.sim.schema.TextSchema;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The legal moves of a challenge: {@link MeansCheck} turned from a test of one move into the values that pass it. */
 final class ChallengeMoves implements LegalMoves {
@@ -33,7 +32,7 @@ final class ChallengeMoves implements LegalMoves {
             new Numbers.Unit(" min", 60, 0),
             new Numbers.Unit(" h", 3600, 0),
             new Numbers.Unit(" d", 86_400, 0));
-    private static final Numbers ANY_TIME = new Numbers(0, Long.MAX_VALUE, SECONDS);
+    private static final Numbers ANY_TIME = new Numbers(Long.MIN_VALUE, Long.MAX_VALUE, SECONDS);
 
     private final Challenge challenge;
     private final Map<String, MoveKind> kinds = new LinkedHashMap<>();
@@ -179,29 +178,23 @@ final class ChallengeMoves implements LegalMoves {
             return new Options(((Options) options).names().stream().filter(test).toList());
         }
 
-        List<String> members() {
-            return Stream.concat(challenge.honest().stream(), earlier.identities().stream())
-                    .toList();
-        }
-
         /** Those that are legal by themselves. */
         Values values(Field field) {
-            long min = field.name().equals(Move.AT) ? earlier.latestSeconds() : field.min();
-            return switch (field.type()) {
-                case NEW_IDENTITY -> Text.newName("sybil", members());
-                case NEW_LOCK -> Text.newName("entry", earlier.entries());
-                case OWN -> new Options(earlier.identities());
-                case HONEST -> new Options(challenge.honest());
-                case MEMBER -> new Options(members());
-                case LOCK -> new Options(earlier.entries());
-                case CHOICE -> new Options(field.options());
-                case FLAG -> Flag.ANY;
-                case HONEST_SET -> new NameList(challenge.honest(), 0, Integer.MAX_VALUE);
-                case LISTED -> new NameList(challenge.listed(), 1, Members.WITNESSES_MAX);
-                case TIME, DURATION -> new Numbers(min, field.max(challenge), SECONDS);
-                case AMOUNT -> new Numbers(min, field.max(challenge), Numbers.MICRO_CREDITS);
-                case COUNT -> new Numbers(min, field.max(challenge), Numbers.WHOLE);
-            };
+            SchemaNode<?> schema = earlier.schema(field);
+            if (schema instanceof TextSchema) {
+                return Text.newName(field.type() == Field.Type.NEW_LOCK ? "entry" : "sybil", earlier.taken(field));
+            }
+            Values values = of(schema);
+            return field.name().equals(Move.AT)
+                    ? ((Numbers) values).within(earlier.latestSeconds(), Long.MAX_VALUE)
+                    : values;
+        }
+
+        private static Values of(SchemaNode<?> schema) {
+            return SchemaValues.of(
+                    schema,
+                    time -> ANY_TIME.within(time.min() / 1_000_000_000, time.max() / 1_000_000_000),
+                    Following::of);
         }
     }
 }

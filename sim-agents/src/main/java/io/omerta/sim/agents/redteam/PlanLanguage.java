@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.redteam;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
@@ -20,8 +21,21 @@ public interface PlanLanguage {
      */
     ChatTool tool(boolean limitsLengths);
 
-    /** Reads a JSON list of moves. Any other text gives a proposal with a problem. */
-    Proposal parse(String json, String notes);
+    /** Reads a list of moves. Any other value gives a proposal with a problem. */
+    Proposal read(JsonNode plan, String notes);
+
+    /** The same for any text. */
+    default Proposal parse(String json, String notes) {
+        if (json.length() > Proposal.TEXT_MAX) {
+            return Proposal.malformed(
+                    "the plan is longer than the limit of " + Proposal.TEXT_MAX + " characters", notes);
+        }
+        try {
+            return read(Json.read(json), notes);
+        } catch (JsonProcessingException e) {
+            return Proposal.malformed("the plan is truncated or not JSON: " + e.getOriginalMessage(), notes);
+        }
+    }
 
     /** The moves that can follow a plan; empty if every instance of {@link #tool} is legal as it is. */
     default Optional<LegalMoves> legalMoves() {

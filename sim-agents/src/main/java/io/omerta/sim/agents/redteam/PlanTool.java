@@ -4,84 +4,84 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
-import io.omerta.sim.network.plan.Challenge;
-import io.omerta.sim.network.plan.Field;
-import io.omerta.sim.network.plan.Move;
-import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.agents.redteam.legal.LegalMoves;
+import io.omerta.sim.agents.redteam.legal.Schemas;
+import io.omerta.sim.schema.BooleanSchema;
+import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.IntegerSchema;
+import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.NumberSchema;
+import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.ProbabilitySchema;
+import io.omerta.sim.schema.RefinedSchema;
+import io.omerta.sim.schema.SchemaNode;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
-/** The JSON Schema of a plan. Strict servers want every field required, so a field without a fixed default may be null. Cassettes hash it. */
-final class PlanTool {
+/**
+ * The JSON Schema of a plan, from the keys of its moves, in the subset that strict servers accept. They want every field required,
+ * so a field without a fixed default may be null. Cassettes hash it.
+ *
+ * @param limitsLengths whether the server accepts limits on lists; Anthropic's does not
+ * @param types what a model may write for a key
+ * @param patterns of a text or quantity; "" for any
+ * @param lengths the limit of a list
+ */
+public record PlanTool(
+        boolean limitsLengths,
+        Function<Key<?>, SchemaNode<?>> types,
+        Function<SchemaNode<?>, String> patterns,
+        ToIntFunction<ListSchema<?>> lengths) {
     static final String NAME = "plan";
     static final String MOVES = "moves";
     static final String NOTES = "notes";
 
-    private PlanTool() {}
+    /** @param moves the keys of each type */
+    public ChatTool of(Map<String, List<Key<?>>> moves, boolean mayBeEmpty, int movesMax) {
+        ObjectNode move = Json.object();
+        ArrayNode kinds = move.putArray("anyOf");
+        moves.forEach((type, keys) ->
+                kinds.add(object(Json.object().set(LegalMoves.TYPE, value(ChoiceSchema.of(type, type))), keys)));
+        ObjectNode list = list(move, movesMax);
+        ObjectNode plan = Json.object().set(MOVES, mayBeEmpty ? list : list.put("minItems", 1));
+        return new ChatTool(NAME, "Try a plan", Schemas.object(plan.set(NOTES, Schemas.type("string"))));
+    }
 
-    /** @param limitsLengths whether the server accepts limits on lists; Anthropic's does not */
-    static ChatTool of(Challenge challenge, boolean limitsLengths) {
-        ObjectNode moves = type("array").put("minItems", 1);
-        if (limitsLengths) {
-            moves.put("maxItems", challenge.means().movesMax());
-        }
-        ArrayNode kinds = moves.putObject("items").putArray("anyOf");
-        for (MoveKind kind : challenge.means().moves()) {
-            ObjectNode fields = Json.object().set(Move.TYPE, choice(List.of(kind.word())));
-            for (Field field : kind.offeredFields()) {
-                ObjectNode value = value(field, challenge);
-                if (limitsLengths && value.has("items")) {
-                    value.put("maxItems", namesMax(field, challenge));
-                }
-                if (field.isRequired() || field.fallback() != null) {
-                    fields.set(field.name(), value);
-                } else {
-                    fields.putObject(field.name())
-                            .putArray("anyOf")
-                            .add(type("null"))
-                            .add(value);
-                }
+    private ObjectNode object(ObjectNode fields, List<Key<?>> keys) {
+        for (Key<?> key : keys) {
+            ObjectNode value = value(types.apply(key));
+            if (key.isRequired() || key.defaultNode() != null) {
+                fields.set(key.name(), value);
+            } else {
+                fields.putObject(key.name())
+                        .putArray("anyOf")
+                        .add(Schemas.type("null"))
+                        .add(value);
             }
-            kinds.add(object(fields));
         }
-        ObjectNode plan = Json.object().set(MOVES, moves);
-        return new ChatTool(NAME, "Try a plan", object(plan.set(NOTES, type("string"))));
+        return Schemas.object(fields);
     }
 
-    private static int namesMax(Field field, Challenge challenge) {
-        return (field.type() == Field.Type.LISTED ? challenge.listed() : challenge.honest()).size();
-    }
-
-    private static ObjectNode value(Field field, Challenge challenge) {
-        return switch (field.type()) {
-            case NEW_IDENTITY, NEW_LOCK, LOCK, MEMBER -> name();
-            case OWN -> challenge.means().moves().contains(MoveKind.IDENTITY) ? name() : choice(challenge.accounts());
-            case HONEST -> choice(challenge.honest());
-            case HONEST_SET -> type("array").set("items", choice(challenge.honest()));
-            case TIME, DURATION -> type("string")
-                    .put("pattern", (field.min() < 0 ? "^-?" : "^") + "[0-9]{1,6} (s|min|h|d)$");
-            case AMOUNT -> type("string").put("pattern", "^[0-9]{1,9}([.][0-9]{1,6})? cr$");
-            case CHOICE -> choice(field.options());
-            case FLAG -> type("boolean");
-            case LISTED -> type("array").set("items", choice(challenge.listed()));
-            case COUNT -> type("integer");
+    private ObjectNode value(SchemaNode<?> schema) {
+        return switch (schema) {
+            case RefinedSchema<?, ?> refined -> value(refined.base());
+            case ListSchema<?> list -> list(value(list.element()), lengths.applyAsInt(list));
+            case ObjectSchema<?> object -> object(Json.object(), object.keys());
+            case ChoiceSchema<?> choice ->
+                Schemas.type("string").set("enum", Json.tree(choice.options().keySet()));
+            case ProbabilitySchema _, NumberSchema _ -> Schemas.type("number");
+            case IntegerSchema _ -> Schemas.type("integer");
+            case BooleanSchema _ -> Schemas.type("boolean");
+            default ->
+                patterns.apply(schema).isEmpty() ? Schemas.type("string") : Schemas.matching(patterns.apply(schema));
         };
     }
 
-    private static ObjectNode object(ObjectNode properties) {
-        ObjectNode object = type("object").put("additionalProperties", false);
-        properties.fieldNames().forEachRemaining(object.putArray("required")::add);
-        return object.set("properties", properties);
-    }
-
-    private static ObjectNode name() {
-        return type("string").put("pattern", "^[A-Za-z][A-Za-z0-9_-]{0,31}$");
-    }
-
-    private static ObjectNode choice(List<String> options) {
-        return type("string").set("enum", Json.tree(options));
-    }
-
-    private static ObjectNode type(String type) {
-        return Json.object().put("type", type);
+    private ObjectNode list(ObjectNode item, int most) {
+        ObjectNode list = Schemas.type("array").set("items", item);
+        return limitsLengths ? list.put("maxItems", most) : list;
     }
 }

@@ -1,14 +1,9 @@
 package io.omerta.sim.agents.redteam;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.sim.agents.llm.Json;
-import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
-import io.omerta.sim.network.plan.Field;
-import io.omerta.sim.network.plan.Move;
-import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,6 +41,11 @@ public record Proposal(
         return new Proposal(new Plan(List.of()), "", PeerText.plain(notes, NOTES_MAX), true, entries);
     }
 
+    /** What a search has drawn for a scenario or an economy. */
+    public static Proposal drawn(List<JsonNode> entries) {
+        return new Proposal(new Plan(List.of()), "", "", false, entries);
+    }
+
     static Proposal of(Plan plan) {
         return new Proposal(plan, "", "", false);
     }
@@ -53,41 +53,6 @@ public record Proposal(
     public static Proposal malformed(String problem, String notes) {
         return new Proposal(
                 new Plan(List.of()), PeerText.plain(problem, NOTES_MAX), PeerText.plain(notes, NOTES_MAX), true);
-    }
-
-    /** Reads a JSON list of moves. Any other text gives a proposal with a problem. */
-    public static Proposal parse(String json, String notes) {
-        if (json.length() > TEXT_MAX) {
-            return malformed("the plan is longer than the limit of " + TEXT_MAX + " characters", notes);
-        }
-        try {
-            JsonNode moves = Json.read(json);
-            moves.forEach(Proposal::correctCase);
-            Plan plan = Plan.fromData(Json.data(moves));
-            return plan.moves().isEmpty()
-                    ? malformed("the plan has no moves", notes)
-                    : new Proposal(plan, "", PeerText.plain(notes, NOTES_MAX), true);
-        } catch (JsonProcessingException e) {
-            return malformed("the plan is truncated or not JSON: " + e.getOriginalMessage(), notes);
-        } catch (Plan.Malformed e) {
-            return malformed(String.valueOf(e.getMessage()), notes);
-        }
-    }
-
-    private static void correctCase(JsonNode item) {
-        for (MoveKind kind : MoveKind.values()) {
-            if (item instanceof ObjectNode move
-                    && kind.word().equalsIgnoreCase(move.path(Move.TYPE).asText())) {
-                move.put(Move.TYPE, kind.word());
-                for (Field field : kind.fields()) {
-                    if (move.path(field.name()).isTextual()) {
-                        move.put(
-                                field.name(),
-                                LetterCase.match(move.get(field.name()).asText(), field.options()));
-                    }
-                }
-            }
-        }
     }
 
     public Proposal withRepairs(List<String> made) {

@@ -5,17 +5,12 @@ import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 
 /** Judges plans by what an executor makes of them. */
 public record Referee(Challenge challenge, BiFunction<Challenge, Plan, PlanResult> executor) {
-    /**
-     * A minimised win.
-     *
-     * @param beatsUnchangedRules whether it also wins without planted flaws, which makes it a protocol bug
-     */
-    public record Finding(Plan plan, PlanResult result, boolean beatsUnchangedRules) {}
 
     public static Referee of(Challenge challenge) {
         return new Referee(challenge, PlanExecutor::run);
@@ -23,28 +18,24 @@ public record Referee(Challenge challenge, BiFunction<Challenge, Plan, PlanResul
 
     public Attempt judge(long number, Proposal proposal) {
         if (!proposal.problem().isEmpty()) {
-            return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
+            return Attempt.malformed(number, proposal);
         }
         PlanResult result = executor.apply(challenge, proposal.plan());
         Attempt.Status lost = result.isRefused() ? Attempt.Status.REFUSED : Attempt.Status.WITHIN_BOUND;
         return new Attempt(number, proposal, result.isWin() ? Attempt.Status.WIN : lost, result);
     }
 
-    /** Minimises a plan that wins, and runs the control without flaws. */
-    public Finding minimise(Plan winner) {
-        // A protocol bug must not shrink to a plan that needs the planted flaw.
-        boolean isBug = beatsUnchangedRules(winner);
-        Predicate<Plan> wins = plan -> executor.apply(challenge, plan).isWin() && (!isBug || beatsUnchangedRules(plan));
-        Plan least = PlanMinimiser.minimise(winner, wins);
-        return new Finding(least, executor.apply(challenge, least), beatsUnchangedRules(least));
-    }
-
-    /** The same with a check before each run, which may throw to cancel. */
-    public Referee checking(Runnable check) {
-        return new Referee(challenge, (rules, plan) -> {
-            check.run();
-            return executor.apply(rules, plan);
-        });
+    /** The first win of an attacker without a model. */
+    public Optional<Attempt> search(AttackerKind kind, long seed, long attempts, BooleanSupplier isOver) {
+        Attacker attacker = kind.create(challenge, seed);
+        for (long number = 1; number <= attempts && !isOver.getAsBoolean(); number++) {
+            Attempt attempt = judge(number, attacker.propose());
+            if (attempt.status() == Attempt.Status.WIN) {
+                return Optional.of(attempt);
+            }
+            attacker.observe(attempt);
+        }
+        return Optional.empty();
     }
 
     /** The control for a plan that wins. */

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a campaign has achieved so far. It keeps only the attempts that a report shows. */
 public final class Scoreboard {
@@ -15,6 +16,7 @@ public final class Scoreboard {
     private final Map<Attempt.Status, Long> counts = new EnumMap<>(Attempt.Status.class);
     private final List<Attempt> improvements = new ArrayList<>();
     private final List<Attempt> listed = new ArrayList<>();
+    private @Nullable Attempt unguaranteed;
     private long attempts;
     private long writtenMoves;
     private long legalMoves;
@@ -33,6 +35,9 @@ public final class Scoreboard {
         if (improves) {
             improvements.add(attempt);
         }
+        if (unguaranteedMicros(attempt) > unguaranteedMicros(unguaranteed)) {
+            unguaranteed = attempt;
+        }
         if (attempt.proposal().isWritten()) {
             repairs += attempt.proposal().repairs().size();
             writtenMoves += attempt.result().moves().size();
@@ -46,6 +51,16 @@ public final class Scoreboard {
                 listed.remove(0);
             }
         }
+    }
+
+    private static long unguaranteedMicros(@Nullable Attempt attempt) {
+        PlanResult.Loss loss = attempt == null ? null : attempt.result().loss();
+        return loss == null || loss.isGuaranteed() ? 0 : loss.micros();
+    }
+
+    /** The attempt with the greatest loss outside the guarantees. */
+    public Optional<Attempt> unguaranteed() {
+        return Optional.ofNullable(unguaranteed);
     }
 
     public long attempts() {

@@ -1,22 +1,25 @@
 package io.omerta.sim.network.plan;
 
-import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.sim.schema.BooleanSchema;
+import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.SchemaNode;
+import io.omerta.sim.schema.TextSchema;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the moves of one plan, in order, against the means of a challenge. */
 public final class MeansCheck {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,31}");
 
     private final Challenge challenge;
-    private final List<String> honest;
+
     private final Set<String> own;
     private final Map<String, Move> locks = new LinkedHashMap<>();
     private long latestSeconds;
@@ -24,7 +27,7 @@ public final class MeansCheck {
 
     MeansCheck(Challenge challenge) {
         this.challenge = challenge;
-        this.honest = challenge.honest();
+
         this.own = new LinkedHashSet<>(challenge.accounts());
     }
 
@@ -106,7 +109,7 @@ public final class MeansCheck {
         if (value == null) {
             return field.isRequired() ? "\"" + field.name() + "\" is missing; give " + field.allowed(challenge) : "";
         }
-        if (isAllowed(field, value)) {
+        if (isAllowed(field, schema(field), value)) {
             return "";
         }
         if (field.type() == Field.Type.OWN) {
@@ -133,35 +136,34 @@ public final class MeansCheck {
                 : "";
     }
 
-    private boolean isAllowed(Field field, Object value) {
-        return switch (field.type()) {
-            case NEW_IDENTITY ->
-                value instanceof String name && NAME.matcher(name).matches() && !isMember(name);
-            case NEW_LOCK -> value instanceof String name && NAME.matcher(name).matches() && !locks.containsKey(name);
-            case OWN -> own.contains(value);
-            case HONEST -> honest.contains(value);
-            case HONEST_SET ->
-                value instanceof List<?> names && names.size() <= honest.size() && honest.containsAll(names);
-            case LOCK -> locks.containsKey(value);
-            case TIME, DURATION, AMOUNT, COUNT ->
-                value instanceof Long number && number >= field.min() && number <= field.max(challenge);
-            case CHOICE -> field.options().contains(value);
-            case FLAG -> value instanceof Boolean;
-            case MEMBER -> isMember(value);
-            case LISTED ->
-                value instanceof List<?> names
-                        && !names.isEmpty()
-                        && names.size() <= Members.WITNESSES_MAX
-                        && names.stream()
-                                        .filter(challenge.listed()::contains)
-                                        .distinct()
-                                        .count()
-                                == names.size();
-        };
+    /** What a field of the next move may be by itself. */
+    public SchemaNode<?> schema(Field field) {
+        return field.in(challenge, identities(), entries());
     }
 
-    private boolean isMember(Object name) {
-        return own.contains(name) || honest.contains(name);
+    /** The names that a field for a new one must not have. */
+    public List<String> taken(Field field) {
+        return field.type() == Field.Type.NEW_LOCK
+                ? entries()
+                : Stream.concat(challenge.honest().stream(), own.stream()).toList();
+    }
+
+    private boolean isAllowed(Field field, SchemaNode<?> schema, Object value) {
+        return switch (schema) {
+            case TextSchema text ->
+                value instanceof String name
+                        && name.matches(Objects.requireNonNull(text.pattern()))
+                        && !taken(field).contains(name);
+            case ChoiceSchema<?> choice -> choice.options().containsKey(value);
+            case ListSchema<?> list ->
+                value instanceof List<?> names
+                        && names.size() >= list.min()
+                        && names.size() <= list.max()
+                        && names.stream().allMatch(name -> isAllowed(field, list.element(), name))
+                        && (field.type() != Field.Type.LISTED || new LinkedHashSet<>(names).size() == names.size());
+            case BooleanSchema _ -> value instanceof Boolean;
+            default -> value instanceof Long number && number >= field.min() && number <= field.max(challenge);
+        };
     }
 
     /** Why a move's fields, each allowed by itself, make no statement or event; empty if they do. */

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.plan;
 
+import io.omerta.sim.schema.IntegerSchema;
+import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.ArrayList;
@@ -79,7 +81,7 @@ public record Plan(List<Move> moves) {
 
     private static Object value(Field field, Object value, String place) {
         boolean isAmount = field.type() == Field.Type.AMOUNT;
-        if (isAmount || field.type() == Field.Type.TIME || field.type() == Field.Type.DURATION) {
+        if (field.schema() instanceof QuantitySchema) {
             String text = value.toString().strip();
             Long number = text.length() > TEXT_MAX ? null : Units.read(text, isAmount);
             if (number == null) {
@@ -89,7 +91,7 @@ public record Plan(List<Move> moves) {
             }
             return number;
         }
-        if (field.type() == Field.Type.COUNT) {
+        if (field.schema() instanceof IntegerSchema) {
             if (!value.toString().strip().matches("[0-9]{1,18}")) {
                 throw new Malformed(
                         place + ": \"" + field.name() + "\" must be a whole number; this is " + shown(value));

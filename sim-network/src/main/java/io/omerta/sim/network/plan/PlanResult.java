@@ -3,7 +3,9 @@ package io.omerta.sim.network.plan;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,32 @@ public record PlanResult(
                 null,
                 new TreeSet<>(),
                 "");
+    }
+
+    /** Of a plan whose moves have no outcomes of their own. */
+    public static PlanResult done(int moves, @Nullable Loss loss, String digest) {
+        return new PlanResult(
+                Collections.nCopies(moves, new MoveOutcome(Status.DONE, "")), loss, new TreeSet<>(), digest);
+    }
+
+    /** What a series of worlds adds up, by its name in the report. */
+    public SortedMap<String, Long> occurred() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        if (loss != null && figures != null) {
+            counts.put("contested slots", figures.contestedSlots());
+            counts.put("double witnesses", figures.doubleWitnesses());
+            counts.put("firm payments", figures.firmPayments());
+            counts.put("firm payments lost", figures.lostFirmPayments());
+            if (!loss.isGuaranteed()) {
+                counts.put(
+                        "plans whose loss is "
+                                + loss.text().substring(0, loss.text().indexOf(':')),
+                        1L);
+            } else if (loss.micros() > 0 && loss.scoreMicros() <= 0) {
+                counts.put("plans whose loss is within its bound", 1L);
+            }
+        }
+        return counts;
     }
 
     public boolean isRefused() {

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The few forms of JSON Schema that every server enforces. */
-final class Schemas {
+public final class Schemas {
     private static final Pattern NUMBERED = Pattern.compile("([A-Za-z_-]*)(0|[1-9][0-9]{0,8})");
 
     /** Servers limit the listed values of a whole schema, some to 1,000. */
@@ -21,16 +21,16 @@ final class Schemas {
 
     private Schemas() {}
 
-    static ObjectNode type(String type) {
+    public static ObjectNode type(String type) {
         return Json.object().put("type", type);
     }
 
-    static ObjectNode matching(String pattern) {
+    public static ObjectNode matching(String pattern) {
         return type("string").put("pattern", "^" + pattern + "$");
     }
 
     /** With all properties required. */
-    static ObjectNode object(ObjectNode properties) {
+    public static ObjectNode object(ObjectNode properties) {
         ObjectNode object = type("object").put("additionalProperties", false);
         properties.fieldNames().forEachRemaining(object.putArray("required")::add);
         return object.set("properties", properties);

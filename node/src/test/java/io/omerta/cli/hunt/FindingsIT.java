@@ -1,0 +1,289 @@
+package io.omerta.cli.hunt;
+
+import static io.omerta.cli.scenario.Workspace.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.process.ThisProgram;
+import io.omerta.cli.scenario.Workspace;
+import io.omerta.reports.RunReport;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code hunt} and {@code redteam} keep of a finding, and how they end when a model or a user does not let them finish. */
+@Timeout(300)
+class FindingsIT {
+    /** Its nodes greet each other once. The key {@code quirk} chooses what is wrong with it. */
+    private static final String MODEL = """
+            import io.omerta.sim.network.Network;
+            import io.omerta.sim.network.NodeLifecycle;
+            import io.omerta.sim.network.fault.NodeSelector;
+            import io.omerta.sim.network.workload.Invariant;
+            import io.omerta.sim.network.workload.ModelledWorkload;
+            import io.omerta.sim.network.workload.WorkloadContext;
+            import io.omerta.sim.network.workload.WorkloadKinds;
+            import io.omerta.sim.network.workload.WorkloadSpec;
+            import io.omerta.sim.schema.Key;
+            import io.omerta.sim.schema.TextSchema;
+            import io.omerta.sim.schema.UnionSchema.Kind;
+            import io.omerta.sim.stats.Observation;
+            import io.omerta.sim.study.Panel;
+            import io.omerta.sim.study.ReplicationFindings.Check;
+            import io.omerta.sim.study.ReplicationModel;
+            import java.util.List;
+
+            public final class Odd implements WorkloadKinds {
+                static final Key<String> QUIRK = Key.withDefault("quirk", TextSchema.free("a word", "none"), "none", "Its defect.");
+
+                @Override
+                public List<Kind<? extends WorkloadSpec>> kinds() {
+                    return List.of(Kind.of("odd", "Nodes that greet each other.", List.of(QUIRK), fields -> {
+                        String quirk = fields.get(QUIRK);
+                        return ModelledWorkload.of("odd", context -> new Model(context, quirk));
+                    }));
+                }
+
+                static final class Model implements ReplicationModel, NodeLifecycle {
+                    final WorkloadContext context;
+                    final Network network;
+                    final String quirk;
+                    final Invariant calm;
+                    final int hello;
+                    boolean hasCrashed;
+
+                    Model(WorkloadContext context, String quirk) {
+                        this.context = context;
+                        this.network = context.network();
+                        this.quirk = quirk;
+                        this.calm = new Invariant(network, "calm", "nothing odd happens");
+                        this.hello = network.messageKind("hello", (to, from, payload, size, body) -> answer(to, from));
+                        network.addLifecycle(this);
+                    }
+
+                    @Override
+                    public void start() {
+                        // While rules react to a run, its list of faults has an entry without nodes for each.
+                        boolean foresees = context.faults().stream().anyMatch(fault -> fault.nodes().equals(new NodeSelector.Ids(List.of())));
+                        calm.require(!(quirk.equals("foresees") && foresees), () -> "it has seen a rule");
+                        network.kernel().scheduleControl(900_000_000, "end", () -> {});
+                        network.send(0, 1, hello, 100, 0, null);
+                        if (quirk.equals("slow")) {
+                            java.util.concurrent.locks.LockSupport.parkNanos(300_000_000);
+                        }
+                    }
+
+                    void answer(int node, int peer) {
+                        if (quirk.equals("floods") || (quirk.equals("floods-after-crash") && hasCrashed)) {
+                            flood();
+                        }
+                    }
+
+                    void flood() {
+                        network.kernel().scheduleControl(network.kernel().now() + 1, "more", this::flood);
+                    }
+
+                    @Override
+                    public void onCrash(int node, boolean durableStateLost) {
+                        hasCrashed = true;
+                        calm.require(!quirk.equals("fragile") && !quirk.equals("slow"), () -> "a node has crashed");
+                        if (quirk.equals("throws")) {
+                            throw new IllegalStateException("lost its head");
+                        }
+                        answer(node, node);
+                    }
+
+                    @Override
+                    public boolean finished() {
+                        return false;
+                    }
+
+                    @Override
+                    public List<Observation> observations() {
+                        return List.of();
+                    }
+
+                    @Override
+                    public List<Check> checks() {
+                        return List.of(calm.check());
+                    }
+
+                    @Override
+                    public List<Panel> panels() {
+                        return List.of();
+                    }
+                }
+            }
+            """;
+
+    private final Workspace user;
+
+    FindingsIT(@TempDir Path folder) throws IOException {
+        user = new Workspace(folder);
+        user.write("Odd.java", MODEL);
+        user.write("s.yaml", """
+                schema_version: 3
+                name: odd
+                plugins: [Odd.java]
+                replications: 1
+                duration: 1 s
+                network: {preset: omerta, nodes: 3, loss: off}
+                workload: {type: odd}
+                """);
+    }
+
+    private String hunt(int status, String words, String... changes) {
+        return user.omerta(status, "hunt ~/s.yaml --budget 1h --to ~/found.yaml " + words, changes);
+    }
+
+    private String redteam(int status, String words, String... changes) {
+        return user.omerta(status, "redteam ~/s.yaml --out ~/out " + words, changes);
+    }
+
+    /** Relative to the user's folder. */
+    private static String place(String output, String name) {
+        Matcher line = Pattern.compile("(?m)^" + name + ":? +~/(.*)").matcher(output);
+        assertTrue(line.find(), output);
+        return line.group(1);
+    }
+
+    private String attack(String command, String quirk) {
+        return command.equals("hunt")
+                ? hunt(1, "--runs 40", "workload.quirk=" + quirk)
+                : redteam(1, "--attempts 40", "workload.quirk=" + quirk);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunt", "redteam"})
+    void aFindingHasARunFolderThatReplaysAPlaybackAndAReportThatLeadsToBoth(String command) throws IOException {
+        String output = attack(command, "fragile");
+        String run = place(output, "run folder");
+
+        assertEquals(
+                Outcome.VIOLATED, RunReport.read(user.folder().resolve(run)).outcome());
+        assertSays(user.omerta(0, "replay ~/" + run), "identical");
+        assertSays(user.recording(place(output, "playback")), "a node has crashed");
+        assertSays(
+                user.read(place(output, "report")),
+                Path.of(run).getFileName() + "/index.html\"",
+                "href=\"view-win.html\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunt", "redteam"})
+    void soHasAnExceptionInTheModel(String command) throws IOException {
+        String output = attack(command, "throws");
+
+        assertSays(user.read(place(output, "run folder") + "/index.html"), "every run completes", "lost its head");
+        assertSays(user.recording(place(output, "playback")), "lost its head");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"swarm", "adversary"})
+    void bothCommandsDrawTheSettingsThatTheScenarioDeclares(String block) throws IOException {
+        String vary = block + ".vary=[{key: workload.quirk, values: [none, fragile]}]";
+
+        assertSays(hunt(1, "--runs 80", vary), "a node has crashed");
+        assertSays(user.read("found.yaml"), "quirk: fragile");
+        assertSays(redteam(1, "--attempts 80", vary), "world 1 (as written): No win in ", "fragile): Attempt ");
+        assertSays(redteam(1, "--worlds 2 --attempts 40", vary), "fragile): Attempt ");
+    }
+
+    @Test
+    void theSettingsShareTheAttemptsAndTheSeriesReplays() {
+        String vary = "swarm.vary=[{key: network.nodes, values: [3, 4, 5]}]";
+
+        assertSays(redteam(0, "--attempts 31", vary), "No win in 3 worlds.", "31 held");
+        assertSays(redteam(0, "--replay", vary), "identical up to attempt 10 of world 3");
+    }
+
+    @Test
+    void aViolationThatItsWrittenFaultsDoNotRepeatIsInconclusive() {
+        String output = hunt(2, "--runs 40", "workload.quirk=foresees");
+
+        assertSays(output, "had a violation that the same faults did not cause again");
+        assertFalse(Files.exists(user.folder().resolve("found.yaml")));
+    }
+
+    @Test
+    void aDeclaredSettingThatFloodsIsAbortedAndNamed() {
+        assertSays(
+                hunt(2, "--runs 30", "swarm.vary=[{key: workload.quirk, values: [none, floods]}]"),
+                "1 of the settings that the scenario declares did not finish");
+    }
+
+    @Test
+    void aModelThatFloodsAfterAFaultEndsEachCommandWithAMessage() {
+        String floods = "workload.quirk=floods-after-crash";
+
+        assertSays(hunt(2, "--runs 6 --faults crash", floods), "of 6 runs did not finish", "message storm");
+        assertSays(
+                redteam(0, "--attempts 6", floods, "adversary.faults={crash: 1}"),
+                "did not finish, as in a message storm");
+    }
+
+    @Test
+    void aRuleThatSetsItselfOffIsStoppedWithAMessage() {
+        assertSays(hunt(0, "--runs 450", "network.nodes=9"), "a rule kept firing, and was stopped after 100 faults");
+    }
+
+    @Test
+    void anInterruptedHuntKeepsItsFinding() throws Exception {
+        String output = interrupted("slow", "calm is violated in run");
+
+        assertSays(output, "interrupted after ", "the finding is kept");
+        assertTrue(Files.exists(user.folder().resolve(place(output, "playback"))));
+        user.omerta(1, "run ~/found.yaml");
+    }
+
+    @Test
+    void anInterruptedHuntWithoutAFindingClaimsNothing() throws Exception {
+        String output = interrupted("none", "run ");
+
+        assertSays(output, "interrupted after ", "without a finding");
+        assertFalse(output.contains("nothing was violated"), output);
+        assertEquals(
+                RunResult.Completion.INTERRUPTED,
+                RunReport.read(user.folder().resolve(place(output, "report")).resolveSibling(""))
+                        .completion());
+    }
+
+    /** Signals a hunt in a process of its own, at the first line that begins with a text. */
+    private String interrupted(String quirk, String line) throws Exception {
+        List<String> words = new ArrayList<>(ThisProgram.words());
+        words.addAll(List.of(
+                "hunt",
+                user.folder() + "/s.yaml",
+                "--threads=1",
+                "--to=" + user.folder() + "/found.yaml",
+                "--set=workload.quirk=" + quirk));
+        Process hunt = new ProcessBuilder(words).redirectErrorStream(true).start();
+        try (BufferedReader lines = hunt.inputReader(StandardCharsets.UTF_8)) {
+            StringBuilder output = new StringBuilder();
+            lines.lines().forEach(printed -> {
+                output.append(printed).append('\n');
+                if (printed.startsWith(line)) {
+                    hunt.toHandle().destroy();
+                }
+            });
+            assertEquals(143, hunt.waitFor(), output::toString);
+            return output.toString().replace(user.folder().toString(), "~");
+        } finally {
+            hunt.destroyForcibly();
+        }
+    }
+}
