@@ -58,6 +58,35 @@ final class Ambush extends World {
                 this::aLiarChangesItsWord);
         ambushes.get(Math.floorMod(number, ambushes.size())).run();
         endWaits();
+        Member steward = Owners.stewardAmong(present).orElseThrow();
+        Claim.WAITS_END.require(
+                steward.office().dutiesWait()
+                        || steward.slots().unsealed().stream()
+                                .allMatch(slot -> steward.slots().decided(slot) == null),
+                steward + " has not sealed what has been decided for weeks");
+        Claim.ORDERS_HOLD.require(
+                steward.office().goesBack(steward.choice(null)),
+                steward + " does not see that the founder's invite would undo all since the handover");
+        aLiarSignsOffThreeTimes(steward);
+    }
+
+    /** Otherwise one liar could begin a term whose witnesses know nothing of the earlier decisions. */
+    private void aLiarSignsOffThreeTimes(Member steward) {
+        log.note("a lying witness of four signs off three times for one term");
+        present.forEach(club::isolate);
+        Hash term = steward.propose(
+                Stream.concat(Stream.of(steward.id, attacker.cheat.id), Club.ids(present).stream())
+                        .distinct()
+                        .limit(4)
+                        .toList(),
+                true);
+        Hash next = steward.propose(List.of(steward.id), false);
+        attacker.signed(List.of(payment, rival));
+        for (List<Hash> ids : List.of(List.<Hash>of(), List.of(payment.id()), List.of(rival.id()))) {
+            show(attacker.cheat.author.signOff(next, ids, true, Fact.Needs.NONE), steward);
+        }
+        Claim.ORDERS_HOLD.require(
+                steward.term().id().equals(term), "a term has begun with the sign-offs of two witnesses of four");
     }
 
     /** The steward seals something, so that its next seal is a day away. */

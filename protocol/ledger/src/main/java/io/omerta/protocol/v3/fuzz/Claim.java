@@ -11,7 +11,8 @@ public enum Claim {
             "what was ever firm at an honest node is paid in the end, unless the statements prove a cause outside the assumptions"),
     WAITS_END(
             "once everything has spread, no honest witness owes a testimony or sign-off, and one forced term ends every wait"),
-    ORDERS_HOLD("late sign-offs undo no forced term, and a forgotten admission undoes no removal"),
+    ORDERS_HOLD(
+            "late sign-offs undo no forced term, repeated ones begin none, and a forgotten admission undoes no removal"),
     TIMELY_CLOSINGS_PAY("a firm lock pays a closing that has reached all honest witnesses before the lock was due"),
     SEALED_PAYMENTS_STAY("a sealed payment survives an attacker that becomes the steward and the only witness"),
     BOUNDED_LOSSES("no provider risks or loses more than its trust limits and allowance"),

@@ -5,9 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Item;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -73,10 +77,24 @@ final class Conservation {
         Claim.MONEY_CONSERVED.require(
                 audit(member, member.ledger()) == owed * Club.GRANT,
                 member + " has other grants than its stewards have signed");
+        requirePaidOnce(member.ledger());
         try {
             Audit.recompute(member.node().history(), new HeapStore());
         } catch (IllegalStateException broken) {
             throw new Violation(Claim.EQUAL_LEDGERS, "at " + member + ", " + broken.getMessage());
+        }
+    }
+
+    /** The sums would still add up if a repeat paid what its original has paid. */
+    private static void requirePaidOnce(Ledger ledger) {
+        Set<Hash> paid = new LinkedHashSet<>();
+        for (PeerId account : ledger.accounts().keySet()) {
+            for (Item item : ledger.chain(account, Long.MAX_VALUE)) {
+                Entry origin = item.entry().origin();
+                Claim.MONEY_CONSERVED.require(
+                        item.paysMicros() == 0 || origin instanceof TopUp || paid.add(origin.id()),
+                        "a chain pays one payment or lock twice");
+            }
         }
     }
 
