@@ -166,6 +166,14 @@ class V3ClubsIT {
         assertEquals(0, metrics.get("rentals.first_at_once"));
     }
 
+    /** An expelled member invites it, and the steward leaves without having admitted it. */
+    @Test
+    void aNewcomerWithARevokedInviteAsksForAnother() {
+        RunOutcome run = club("clubs-v3", 7615823506993946198L, "workload.hardships.separation=0");
+
+        assertEquals(1, Runs.metrics(run).get("club.good"));
+    }
+
     @Test
     void eventsFollowWhatTheMembersDo() {
         RunOutcome run = club("clubs", 4100);

@@ -225,6 +225,15 @@ final class ClubOwners {
             lookAgain(minute);
         }
         running().filter(node -> node >= club.plan.founders()).forEach(node -> tryGrant(node, minute));
+        running().filter(node -> club.keys.of(node).isOut()).forEach(this::askForInvite);
+    }
+
+    /** Its node says that its invite was revoked, as is one from an expelled member. */
+    private void askForInvite(int node) {
+        meets(node)
+                .filter(other -> hasNewestInvite(other) && !club.keys.of(other).lacksPresentKey())
+                .findFirst()
+                .ifPresent(inviter -> follow(node, inviter));
     }
 
     /** Returns whether the owner has given a command. */
