@@ -5,9 +5,12 @@ import io.omerta.cli.process.Interruption;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Fuzzer;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -95,6 +98,10 @@ public final class FuzzCommand implements Callable<Integer> {
                         break;
                     }
                 }
+            } catch (IOException e) {
+                throw new InvalidInputException(
+                        "cannot write " + out + ": " + FileTrouble.reason(e) + "; choose another folder with --out DIR",
+                        e);
             } finally {
                 // The seeds are told even if nothing can be written.
                 if (json) {

@@ -18,6 +18,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.fuzz.FuzzSpec;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
@@ -46,8 +47,9 @@ record FuzzFinding(Path scenario, String size, Path run) {
     static FuzzFinding keep(
             Fuzzer.Result result, List<Control> without, Path out, Terminal terminal, CancellationToken token)
             throws IOException {
+        Path scenarios = Files.createDirectories(out.resolve(FuzzSpec.TYPE));
         Failing least = minimise(result, without, terminal, token);
-        FoundFile found = CommandLine.populateCommand(new FoundFile(), "--to=" + out.resolve(FuzzSpec.TYPE));
+        FoundFile found = CommandLine.populateCommand(new FoundFile(), "--to=" + scenarios);
         Path file = found.write(terminal, least, "seed " + result.seed(), Long.toString(result.seed()));
         BuildInfo build = BuildInfo.ofProcess();
         FoundRun run = FoundRun.of(file, out, folder -> folder.resolve("view-0.html"), build.commit(), build.dirty());

@@ -7,6 +7,7 @@ import io.omerta.cli.results.RecordedRun;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.campaign.Campaign;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.folder.RunDirectory;
@@ -133,7 +134,10 @@ public final class ViewCommand implements Callable<Integer> {
     private void run(Showing showing) throws Exception {
         RecordedRun.refuseEarlierProtocol(run);
         Path scenario = run.resolve("scenario.resolved.yaml");
-        if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME)) && !SuiteLoader.isSuite(scenario)) {
+        if (Files.exists(scenario)
+                && Files.notExists(run.resolve(TraceFile.NAME))
+                && !Campaign.isFolder(run)
+                && !SuiteLoader.isSuite(scenario)) {
             terminal.err()
                     .println(run
                             + (RunDirectory.isSummary(run)

@@ -181,6 +181,7 @@ class FindingsIT {
                 user.read(place(output, "report")),
                 Path.of(run).getFileName() + "/index.html\"",
                 "href=\"view-win.html\"");
+        assertSays(user.omerta(3, "view ~/" + Path.of(place(output, "report")).getParent()), "holds a campaign");
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.omerta.cli.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -76,7 +77,9 @@ class FuzzCommandTest {
         Transcript refused = run(3, "fuzz --without forced-first --seed 79");
 
         assertTrue(refused.out().contains("to reproduce: omerta fuzz --seed 79 "), refused.out());
+        assertFalse(refused.out().contains("schema_version"), refused.out());
         assertTrue(refused.err().contains("cannot write " + out), refused.err());
+        assertTrue(refused.err().contains("choose another folder with --out"), refused.err());
     }
 
     @Test

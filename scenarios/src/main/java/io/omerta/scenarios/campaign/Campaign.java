@@ -190,6 +190,9 @@ public final class Campaign {
         } else if (!resumed.isEmpty()) {
             report.fact("resumed", "after " + resumed);
         }
+        if (settings.isCancelled() && !report.isStopped()) {
+            report.warn("stopped early: interrupted. The attempts so far are kept");
+        }
         attackers.warnings().forEach(warning -> report.fact("warning", warning));
         attackers.usage().ifPresent(usage -> report.fact("model", usage));
         RunResult result = report.result(answer, charts);

@@ -53,6 +53,8 @@ public final class Round implements Closeable {
     private long recalled;
     private long spentNanos;
     private long markNanos;
+    private long shareNanos = Long.MAX_VALUE;
+    private long shareAttemptsMin;
     private @Nullable Attempt latest;
 
     /** The one attempt whose verdict counts; null for the best. */
@@ -89,11 +91,18 @@ public final class Round implements Closeable {
         return settings.replays();
     }
 
+    /** Leaves the rest of its time to other worlds, once it has had both of these. */
+    void share(long nanos, long attemptsMin) {
+        shareNanos = nanos;
+        shareAttemptsMin = attemptsMin;
+    }
+
     /** False after a win, at a limit, and when a replay has compared all that is stored. */
     boolean wantsMore() throws IOException {
         return board.win().isEmpty()
                 && board.attempts() < world.attempts()
                 && spentNanos < world.cpuNanos()
+                && (spentNanos < shareNanos || board.attempts() < shareAttemptsMin)
                 && !settings.isCancelled()
                 && (!replays() || stored == 0 || log().hasNext());
     }

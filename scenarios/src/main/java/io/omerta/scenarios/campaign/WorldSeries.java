@@ -32,7 +32,7 @@ public final class WorldSeries {
     /** The folder of scenarios for losses outside the guarantees. */
     private static final String UNGUARANTEED = "not-guaranteed";
 
-    /** Where worlds share the attempts, there are no more than get so many each. */
+    /** Where worlds share the limits, there are no more than get so many attempts each. The first of those is no attack. */
     private static final int ATTEMPTS_MIN = 10;
 
     private final Campaign campaign;
@@ -163,26 +163,24 @@ public final class WorldSeries {
     private Round attack(String label, PlanTarget target, long seed, int shares) throws IOException {
         Proposer proposer = campaign.proposer(target, kind, seed);
         long attempts = settings.attempts() / shares + (number < settings.attempts() % shares ? 1 : 0);
-        long nanos = settings.cpuNanos() == Long.MAX_VALUE
-                ? Long.MAX_VALUE
-                : Math.min(leftNanos(), settings.cpuNanos() / shares);
         Round round = campaign.run(new Campaign.World(
                 "world " + ++number,
                 label,
                 target,
                 made -> {
+                    made.share(settings.cpuNanos() / shares, ATTEMPTS_MIN);
                     proposer.propose(made);
                     made.tick();
-                    // Without a limit of attempts, a world is meant to end with its time.
+                    // Without a limit of attempts, an only world is meant to end with its time.
                     if (made.spentNanos() >= settings.cpuNanos()
                             && made.board.attempts() < attempts
-                            && attempts < Long.MAX_VALUE / shares
+                            && (shares > 1 || attempts < Long.MAX_VALUE)
                             && made.win().isEmpty()) {
                         made.doubt("the whole budget was spent in this one world; raise --budget, or lower --attempts");
                     }
                 },
                 attempts,
-                nanos));
+                leftNanos()));
         isWon = round.win().isPresent();
         return round;
     }

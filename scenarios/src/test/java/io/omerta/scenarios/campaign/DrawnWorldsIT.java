@@ -128,6 +128,66 @@ class DrawnWorldsIT {
     }
 
     @Test
+    void anInterruptionBetweenTwoAttemptsIsTold() throws IOException {
+        RunContext context = settings(0, false).context();
+        CampaignSettings interrupted =
+                new CampaignSettings(4, 10, Long.MAX_VALUE, null, false, out, "build", context, () -> 0, status -> {
+                    if (status.get().contains("attempt 2")) {
+                        context.cancellation().cancel();
+                    }
+                });
+
+        Reported reported = WorldSeries.ofChallenges(
+                List.of(ChallengeLoader.load("bad-provider")),
+                List.of(),
+                AttackerKind.SEARCH,
+                2,
+                interrupted,
+                line -> {});
+
+        assertEquals(Outcome.INCONCLUSIVE, reported.result().outcome());
+        assertSays(reported, "2 within-bound", "stopped early: interrupted");
+    }
+
+    /** In 33 declared settings. Each attempt takes a nanosecond, as does a world's run without an attack. */
+    private Reported declared(long cpuNanos) throws IOException {
+        Scenario scenario = ScenarioLoader.loadText("declared.yaml", """
+                schema_version: 3
+                name: declared
+                replications: 1
+                duration: 1 min
+                network: {preset: omerta, nodes: 4, loss: off}
+                workload: {type: protocol, file: hasty.omt, roles: {Participant: 2}, calls: [Coordinator.begin(Participant)], sessions: 2}
+                adversary:
+                  faults: {duplicate: 1}
+                  vary:
+                    - {key: network.nodes, values: [5, 6, 7, 8, 9, 10, 11, 12]}
+                    - {key: workload.sessions, values: [1, 2, 3, 4]}
+                """, Path.of("commit"), List.of());
+        CampaignSettings settings = new CampaignSettings(
+                1,
+                Long.MAX_VALUE,
+                cpuNanos,
+                null,
+                false,
+                out,
+                "build",
+                settings(cpuNanos, false).context(),
+                () -> clockNanos,
+                status -> clockNanos++);
+        return WorldSeries.ofScenario(scenario, AttackerKind.SEARCH, null, settings, line -> {});
+    }
+
+    @Test
+    void aShortBudgetAttacksFewerSettingsInsteadOfRunningEachWithoutAnAttack() throws IOException {
+        assertSays(declared(33), "No win in 3 worlds.", "30 held");
+
+        Reported tooShort = declared(5);
+        assertEquals(Outcome.INCONCLUSIVE, tooShort.result().outcome());
+        assertSays(tooShort, "the whole budget was spent in this one world");
+    }
+
+    @Test
     void aSeriesStopsAtItsBudgetResumesAndReplays() throws IOException {
         assertEquals(
                 Outcome.INCONCLUSIVE, series(List.of(), 2, 5, false).result().outcome());
