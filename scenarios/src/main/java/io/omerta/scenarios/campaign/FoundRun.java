@@ -5,14 +5,12 @@ import io.omerta.reports.view.ViewPage;
 import io.omerta.scenarios.hunt.FirstFailure;
 import io.omerta.scenarios.hunt.Trial;
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.execute.FailedRun;
-import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.folder.RunManifest;
 import io.omerta.scenarios.run.view.ReplicationView;
@@ -57,7 +55,7 @@ public record FoundRun(String folder, String playback, String trouble) {
             }
             WholeFile.write(page.apply(run), playback(losing));
             return new FoundRun(run.toString(), page.apply(run).toString(), "");
-        } catch (InvalidInputException | InconclusiveRun unusable) {
+        } catch (RuntimeException unusable) {
             // A model may have been edited during the search. The scenario is written, and the verdict stands.
             return new FoundRun("", "", file + " has no run folder: " + firstLine(unusable));
         }

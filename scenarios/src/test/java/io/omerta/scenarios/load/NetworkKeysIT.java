@@ -103,7 +103,7 @@ class NetworkKeysIT {
         boolean changed = !with.metrics().containsAll(without.metrics());
         List<String> said = Stream.concat(with.warnings().stream(), RunSetup.lines(with).values().stream())
                 .filter(line -> line.matches(".*network\\." + key + "\\b[^;:]* has no effect.*")
-                        || line.startsWith("not used: no message was sent"))
+                        || (workload.equals("fuzz") && line.startsWith("not used: no message was sent")))
                 .toList();
         assertEquals(
                 changed,

@@ -71,6 +71,7 @@ class LedgerTextTest {
                 List.of(),
                 Optional.empty(),
                 0,
+                List.of(),
                 List.of());
     }
 
