@@ -233,10 +233,10 @@ public final class Network {
         return monotonic.nanos(node);
     }
 
-    /** Wall clocks that are set back too far wait at 0, for protocol machines, whose timestamps have no sign. */
+    /** Wall clocks that are set back further wait at this time, for protocol machines, whose timestamps have no sign. */
     @API(status = API.Status.INTERNAL)
-    public void stopClocksAtZero() {
-        clockNanosMin = 0;
+    public void stopClocksAt(long nanos) {
+        clockNanosMin = nanos;
     }
 
     /** Whether the node runs, paused or not. */

@@ -77,7 +77,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
         this.spec = spec;
         this.network = context.network();
         this.kernel = network.kernel();
-        network.stopClocksAtZero();
+        network.stopClocksAt(0);
         TransactionSpec protocol = spec.program().transaction();
         this.transaction = protocol.model().id();
         SimulatedIdentities identities =

@@ -75,7 +75,7 @@ public final class SimHost {
         this.listener = listener;
         this.nodes = new HostedNode[network.nodes()];
 
-        network.stopClocksAtZero();
+        network.stopClocksAt(-options.epochNanos());
         messageKind = network.messageKind(kind, new Delivery());
         startKind = network.timerKind(kind + ": start", (node, unused) -> startAt(node));
         timerKind = network.timerKindWithBody(kind + ": timer", (node, run, body) -> at(node).timerRanOut(run, body));

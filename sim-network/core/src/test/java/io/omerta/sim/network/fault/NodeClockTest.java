@@ -69,7 +69,7 @@ final class NodeClockTest {
     @Test
     void theClockOfAProtocolMachineNeverShowsTimeBeforeTheStart() {
         TestNetwork network = network(clock(-50 * MILLIS, 0));
-        network.network().stopClocksAtZero();
+        network.network().stopClocksAt(0);
         assertEquals(0, shown(network, 1, BEGIN));
     }
 
