@@ -21,6 +21,13 @@ final class FoundFile {
                     "File for the failing scenario, or a folder if there are several variants (default: in out/NAME).")
     private @Nullable Path to;
 
+    FoundFile() {}
+
+    /** As if {@code --to} had named it. */
+    FoundFile(Path to) {
+        this.to = to;
+    }
+
     /**
      * Before time is spent: nobody's file is overwritten.
      *

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine;
 
 /**
  * What is kept of a history that violates a claim.
@@ -49,7 +48,7 @@ record FuzzFinding(Path scenario, String size, Path run) {
             throws IOException {
         Path scenarios = Files.createDirectories(out.resolve(FuzzSpec.TYPE));
         Failing least = minimise(result, without, terminal, token);
-        FoundFile found = CommandLine.populateCommand(new FoundFile(), "--to=" + scenarios);
+        FoundFile found = new FoundFile(scenarios);
         Path file = found.write(terminal, least, "seed " + result.seed(), Long.toString(result.seed()));
         BuildInfo build = BuildInfo.ofProcess();
         FoundRun run = FoundRun.of(file, out, folder -> folder.resolve("view-0.html"), build.commit(), build.dirty());

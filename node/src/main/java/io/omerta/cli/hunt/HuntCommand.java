@@ -112,29 +112,31 @@ public final class HuntCommand implements Callable<Integer> {
         Path out = foundFile.folder(scenario.name(), hasVariants);
         String id = id(scenario, search.faults());
         try (Interruption interruption = new Interruption(terminal);
-                ProgressLine progress = new ProgressLine(terminal);
-                HuntTries tries = new HuntTries(out.resolve("tries-" + id + ".csv"), scenario)) {
+                ProgressLine progress = new ProgressLine(terminal)) {
             // The progress of a hunt also tells its coverage.
             CampaignSettings settings = RedteamCommand.settings(
                     spec, scenario.seed(), runs, time.toNanos(), null, false, out, interruption.token(), status -> {});
             Campaign campaign =
                     new Campaign(HuntTarget.heading(scenario), "rules", out.resolve("hunt-" + id), settings);
             HuntLines lines = new HuntLines(terminal, scenario, foundFile);
-            for (String name : hasVariants
-                    ? scenario.variants().stream().map(Variant::name).toList()
-                    : List.of("")) {
-                if (campaign.admits(name)) {
-                    HuntTarget target = new HuntTarget(
-                            name, scenario.variant(name), search, settings, progress, lines.writer(name));
-                    Round round = campaign.run(new Campaign.World(
-                            name, "", target, made -> target.hunt(made, tries), runs, time.toNanos()));
-                    lines.ended(name, target, round, settings.isCancelled());
+            Path table = out.resolve("tries-" + id + ".csv");
+            try (HuntTries tries = new HuntTries(table, scenario, campaign.resumes())) {
+                for (String name : hasVariants
+                        ? scenario.variants().stream().map(Variant::name).toList()
+                        : List.of("")) {
+                    if (campaign.admits(name)) {
+                        HuntTarget target = new HuntTarget(
+                                name, scenario.variant(name), search, settings, progress, lines.writer(name));
+                        Round round = campaign.run(new Campaign.World(
+                                name, "", target, made -> target.hunt(made, tries), runs, time.toNanos()));
+                        lines.ended(name, target, round, settings.isCancelled());
+                    }
                 }
             }
             Reported reported = campaign.finish();
             lines.end(campaign.findings());
             terminal.err().println("report: " + reported.folder().resolve("index.html"));
-            terminal.err().println("all runs: " + tries.file());
+            terminal.err().println("all runs: " + table);
             return (settings.isCancelled()
                             ? CliExit.INTERRUPTED
                             : CliExit.of(reported.result().outcome()))

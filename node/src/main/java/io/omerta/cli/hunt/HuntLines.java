@@ -81,7 +81,7 @@ final class HuntLines {
         } else if (!round.isInconclusive() && !isInterrupted) {
             terminal.out()
                     .println(scenario + ": nothing was violated in " + FoundFile.runs(target.runs())
-                            + ", which covered " + result.covered() + " transitions and kinds of faults");
+                            + ", which covered " + target.covered() + " transitions and kinds of faults");
             result.anyway()
                     .forEach(id -> terminal.out().println(id + " was violated, but the built-in rules violate it too"));
         }

@@ -2,6 +2,7 @@ package io.omerta.cli.hunt;
 
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.scenarios.campaign.CampaignSettings;
+import io.omerta.scenarios.campaign.Resumption;
 import io.omerta.scenarios.campaign.Round;
 import io.omerta.scenarios.campaign.Target;
 import io.omerta.scenarios.hunt.Budget;
@@ -16,6 +17,7 @@ import io.omerta.scenarios.hunt.Trial;
 import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.network.measured.Heading;
@@ -55,7 +57,9 @@ final class HuntTarget implements Target {
     private final Writer writer;
     private final String variant;
     private final List<String> doubts = new ArrayList<>();
+    private final List<String> warned = new ArrayList<>();
     private Hunt.Result result = Hunt.Result.NONE;
+    private Resumption.Done earlier = Resumption.Done.NOTHING;
     private long made;
 
     /** @param variant its name, or "" */
@@ -83,6 +87,15 @@ final class HuntTarget implements Target {
         return Heading.of(scenario, List.of(), "no run violates a property");
     }
 
+    @Override
+    public boolean mayHaveChanged() {
+        return ProgramSpec.mayReadUnlistedFiles(scenario);
+    }
+
+    int covered() {
+        return Math.max(earlier.covered(), result.covered());
+    }
+
     Hunt.Result result() {
         return result;
     }
@@ -93,12 +106,19 @@ final class HuntTarget implements Target {
 
     /** @param tries gets a row for each run */
     void hunt(Round round, HuntTries tries) {
-        Budget budget = settings.budget(settings.attempts(), settings.cpuNanos());
+        earlier = round.resume();
+        if (earlier.runs() > 0) {
+            progress.println(
+                    (variant.isEmpty() ? "" : variant + ": ") + "resumed after " + FoundFile.runs(earlier.runs()));
+            earlier.warnings().forEach(this::warn);
+        }
+        Budget budget = settings.budget(settings.attempts(), settings.cpuNanos() - earlier.cpuNanos())
+                .after(earlier.runs());
         Trials trials = new Trials(budget, search.threads());
         HuntWarnings warnings = new HuntWarnings(tries.file().resolveSibling(""));
         var watcher = new Hunt.Watcher() {
             Trial.@Nullable Violation found;
-            boolean hasSeenRun;
+            boolean hasSeenRun = earlier.runs() > 0;
 
             @Override
             public void found(Failing failing) {
@@ -131,17 +151,27 @@ final class HuntTarget implements Target {
             doubts.add("even the run without an adversary did not finish; raise --budget, or try \"omerta run\"");
         }
         judgeUnfinished(trials.inconclusive(), tries.file());
-        if (doubts.isEmpty() && !settings.isCancelled()) {
-            doubts.addAll(warnings.missedAims(scenario));
-            if (doubts.isEmpty()) {
-                tooShort(round.spentNanos()).ifPresent(doubts::add);
+        // What was resumed had none of these gaps.
+        List<String> gaps = new ArrayList<>();
+        if (doubts.isEmpty() && earlier.runs() == 0) {
+            gaps.addAll(warnings.missedAims(scenario));
+            if (gaps.isEmpty()) {
+                tooShort(round.spentNanos()).ifPresent(gaps::add);
             }
+        }
+        if (doubts.isEmpty() && gaps.isEmpty() && result.anyway().isEmpty()) {
+            round.settle(covered(), warned);
+        } else if (!settings.isCancelled()) {
+            doubts.addAll(gaps);
         }
         doubt().ifPresent(doubt -> progress.println((variant.isEmpty() ? scenario.name() : variant) + ": " + doubt));
     }
 
     private void warn(String sentence) {
-        progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + sentence));
+        if (!warned.contains(sentence)) {
+            warned.add(sentence);
+            progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + sentence));
+        }
     }
 
     private void judgeUnfinished(List<InconclusiveChecks.Tally> inconclusive, Path tries) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.cli.scenario.Workspace;
 import io.omerta.reports.RunReport;
+import io.omerta.scenarios.campaign.Campaign;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import java.io.BufferedReader;
@@ -208,7 +209,14 @@ class FindingsIT {
     void theSettingsShareTheAttemptsAndTheSeriesReplays() {
         String vary = "swarm.vary=[{key: network.nodes, values: [3, 4, 5]}]";
 
-        assertSays(redteam(0, "--attempts 31", vary), "No win in 3 worlds.", "31 held");
+        assertSays(
+                redteam(0, "--attempts 31", vary),
+                "No win in 2 worlds.",
+                "1 of the 2 other settings",
+                "raise --attempts");
+        String output = redteam(0, "--attempts 41", vary);
+        assertSays(output, "(as written): No win in 21 ", "No win in 3 worlds.", "41 held");
+        assertFalse(output.contains("other settings"), output);
         assertSays(redteam(0, "--replay", vary), "identical up to attempt 10 of world 3");
     }
 
@@ -252,7 +260,7 @@ class FindingsIT {
     }
 
     @Test
-    void anInterruptedHuntWithoutAFindingClaimsNothing() throws Exception {
+    void anInterruptedHuntWithoutAFindingClaimsNothingAndGoesOnWithOtherRuns() throws Exception {
         String output = interrupted("none", "run ");
 
         assertSays(output, "interrupted after ", "without a finding");
@@ -261,17 +269,57 @@ class FindingsIT {
                 RunResult.Completion.INTERRUPTED,
                 RunReport.read(user.folder().resolve(place(output, "report")).resolveSibling(""))
                         .completion());
+
+        Matcher stop = Pattern.compile("interrupted after (\\d+) runs").matcher(output);
+        assertTrue(stop.find());
+        int made = Integer.parseInt(stop.group(1));
+
+        String resumed = hunt(0, "--runs " + (made + 5), "workload.quirk=none");
+        List<String> rows =
+                user.read(place(resumed, "all runs")).lines().skip(1).toList();
+
+        assertSays(resumed, "resumed after ", "nothing was violated in " + (made + 5) + " runs");
+        assertTrue(rows.size() >= made + 5 && rows.getLast().startsWith(rows.size() - 1 + ","), rows::getLast);
+        // Only the run without added faults is made again.
+        assertEquals(
+                rows.size() - 1,
+                rows.stream().map(row -> row.split(",")[1]).distinct().count());
+        assertFalse(hunt(0, "--runs 30", "workload.quirk=none").contains("resumed"));
     }
 
-    /** Signals a hunt in a process of its own, at the first line that begins with a text. */
+    @Test
+    void anInterruptedSearchForAPlanGoesOnAndReplays() throws Exception {
+        String stopped = interrupted(
+                "attempt ",
+                "redteam",
+                user.folder() + "/s.yaml",
+                "--attempts=9000000",
+                "--out=" + user.folder() + "/out");
+        String log = place(stopped, "report").replace("index.html", Campaign.LOG);
+        String before = user.read(log);
+        long made = before.lines().count();
+
+        assertSays(stopped, "the same command resumes");
+        String resumed = redteam(0, "--attempts " + (made + 5));
+        assertSays(resumed, "after attempt " + made, made + 5 + " held");
+        assertTrue(user.read(log).startsWith(before));
+        assertSays(redteam(0, "--replay --attempts 9000000"), "identical up to attempt " + (made + 5));
+    }
+
     private String interrupted(String quirk, String line) throws Exception {
-        List<String> words = new ArrayList<>(ThisProgram.words());
-        words.addAll(List.of(
+        return interrupted(
+                line,
                 "hunt",
                 user.folder() + "/s.yaml",
                 "--threads=1",
                 "--to=" + user.folder() + "/found.yaml",
-                "--set=workload.quirk=" + quirk));
+                "--set=workload.quirk=" + quirk);
+    }
+
+    /** Signals a command in a process of its own, at the first line that begins with a text. */
+    private String interrupted(String line, String... command) throws Exception {
+        List<String> words = new ArrayList<>(ThisProgram.words());
+        words.addAll(List.of(command));
         Process hunt = new ProcessBuilder(words).redirectErrorStream(true).start();
         try (BufferedReader lines = hunt.inputReader(StandardCharsets.UTF_8)) {
             StringBuilder output = new StringBuilder();

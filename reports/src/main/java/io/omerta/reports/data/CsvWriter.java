@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** Writes {@link CsvRows} one after another, as they come. */
@@ -15,9 +16,18 @@ public final class CsvWriter implements Closeable {
 
     /** Writes the columns' names as the first row. */
     CsvWriter(OutputStream stream, List<String> columns) throws IOException {
-        this.stream = stream;
-        this.rows = new CsvRows(columns.size(), stream);
+        this(stream, columns.size());
         row(columns);
+    }
+
+    private CsvWriter(OutputStream stream, int columns) {
+        this.stream = stream;
+        this.rows = new CsvRows(columns, stream);
+    }
+
+    /** Adds to a file that has its first row. */
+    public static CsvWriter append(Path file, int columns) throws IOException {
+        return new CsvWriter(Files.newOutputStream(file, StandardOpenOption.APPEND), columns);
     }
 
     /** Makes a file, or replaces it. */

@@ -57,6 +57,7 @@ public final class Campaign {
 
     final Path folder;
     final CampaignReport report;
+    final Resumption resumption;
 
     private final CampaignSettings settings;
     private final Attackers attackers;
@@ -72,6 +73,7 @@ public final class Campaign {
         this.settings = settings;
         this.attackers = new Attackers(settings, folder);
         this.report = new CampaignReport(heading, attacker, settings);
+        this.resumption = new Resumption(folder);
     }
 
     /** Attacks one target until the attacker wins or a budget is spent. */
@@ -109,13 +111,20 @@ public final class Campaign {
 
     /** Whether a folder is that of a campaign, and so no run. */
     public static boolean isFolder(Path folder) {
-        return Stream.of(LOG, WORLDS, Finding.FILE).map(folder::resolve).anyMatch(Files::exists);
+        return Stream.of(LOG, WORLDS, Finding.FILE, Resumption.FILE)
+                .map(folder::resolve)
+                .anyMatch(Files::exists);
     }
 
     static Path log(Path folder, String world) {
         return world.isEmpty()
                 ? folder.resolve(LOG)
                 : folder.resolve(WORLDS).resolve(world.replace(' ', '-') + ".jsonl");
+    }
+
+    /** Whether an interrupted search goes on. Ask before the first world. */
+    public boolean resumes() {
+        return !resumption.isEmpty();
     }
 
     /** Whether a world may follow. A replay ends with the last that is stored. */
@@ -132,14 +141,16 @@ public final class Campaign {
 
     /** @param isFinding false for a win that was to be expected */
     Round run(World world, Predicate<Attempt> isFinding) throws IOException {
-        Round round = new Round(world, folder, attackers.promptVersion(), settings, report);
+        Round round = new Round(world, this, attackers.promptVersion(), settings);
         try (round) {
+
             try {
                 world.proposer().propose(round);
             } catch (UndecidedException | CancellationException stop) {
                 report.stopped(String.valueOf(stop.getMessage()));
             }
             round.tick();
+
             if (round.stored() > 0) {
                 resumed = "attempt " + round.stored() + (world.name().isEmpty() ? "" : " of " + world.name());
             }
@@ -191,12 +202,13 @@ public final class Campaign {
             report.fact("resumed", "after " + resumed);
         }
         if (settings.isCancelled() && !report.isStopped()) {
-            report.warn("stopped early: interrupted. The attempts so far are kept");
+            report.stopped("interrupted");
         }
         attackers.warnings().forEach(warning -> report.fact("warning", warning));
         attackers.usage().ifPresent(usage -> report.fact("model", usage));
         RunResult result = report.result(answer, charts);
         RunReport.write(result, Files.createDirectories(folder));
+        resumption.write(settings.isCancelled() || settings.replays());
         return new Reported(result, folder);
     }
 }

@@ -68,6 +68,7 @@ final class CampaignReport {
     private boolean isStopped;
     private boolean isStored;
     private String regression = "";
+    private String startsAgain = "";
 
     CampaignReport(Target.Heading heading, String attacker, CampaignSettings settings) {
         this.heading = heading;
@@ -86,7 +87,13 @@ final class CampaignReport {
 
     void stopped(String reason) {
         isStopped = true;
-        warn("stopped early: " + reason + ". The attempts so far are kept, and the same command resumes");
+        warn("stopped early: " + reason + ". The attempts so far are kept, and the same command "
+                + (startsAgain.isEmpty() ? "resumes" : "starts again, because " + startsAgain));
+    }
+
+    /** Says why a search cannot be resumed. */
+    void startsAgain(String reason) {
+        startsAgain = reason;
     }
 
     boolean isStopped() {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A file of JSON lines that one process first reads and then extends. A last line that a crash has cut off is dropped. */
 final class JsonLog implements Closeable {
@@ -25,6 +26,7 @@ final class JsonLog implements Closeable {
     private final FileChannel file;
     private final BufferedReader lines;
     private long number;
+    private @Nullable String ahead;
 
     JsonLog(Path path) throws IOException {
         this.path = path;
@@ -46,10 +48,19 @@ final class JsonLog implements Closeable {
 
     /** The next stored record; the parser throws IllegalArgumentException for a wrong one. */
     <T> Optional<T> next(Function<JsonNode, T> parser) throws IOException {
-        String line = lines.readLine();
-        number++;
+        Optional<T> record = peek(parser);
+        ahead = null;
+        return record;
+    }
+
+    /** The same without taking it. */
+    <T> Optional<T> peek(Function<JsonNode, T> parser) throws IOException {
+        if (ahead == null) {
+            ahead = lines.readLine();
+            number++;
+        }
         try {
-            return line == null ? Optional.empty() : Optional.of(parser.apply(Json.read(line)));
+            return ahead == null ? Optional.empty() : Optional.of(parser.apply(Json.read(ahead)));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new InvalidInputException(
                     path + ":" + number
@@ -59,7 +70,7 @@ final class JsonLog implements Closeable {
     }
 
     boolean hasNext() throws IOException {
-        return lines.ready();
+        return ahead != null || lines.ready();
     }
 
     /** Drops all records; only before any has been read. */

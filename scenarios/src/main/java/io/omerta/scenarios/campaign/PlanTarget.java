@@ -17,11 +17,6 @@ public interface PlanTarget extends Target {
     /** Everything that decides the result of a plan. It selects the campaign's folder. */
     String identity();
 
-    /** Whether results also depend on files outside the identity, so that stored ones may be out of date. */
-    default boolean mayHaveChanged() {
-        return false;
-    }
-
     /** What fails even without an attack, if anything. No plan scores then. */
     default Optional<String> failureWithoutAttack() {
         return Optional.empty();
@@ -40,6 +35,11 @@ public interface PlanTarget extends Target {
     /** A user's plan as the campaign stores it. */
     default Proposal completed(Proposal proposal) {
         return proposal;
+    }
+
+    /** Whether wins have no loss, and so no order. */
+    default boolean hasUnorderedWins() {
+        return false;
     }
 
     /** Why an attempt without a win is no evidence for the target; empty if it is. */

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The attempts in one world. Each is stored as it ends. Stored ones are recalled, or run again and compared. */
 public final class Round implements Closeable {
-    private record Stored(Attempt attempt, String program, long cpuNanos, JsonNode occurred) {
+    private static final String RESUMED = "resumed_after";
+
+    /** @param resumedAfter the attempts that a search by rules had made when it was last resumed */
+    private record Stored(Attempt attempt, String program, long cpuNanos, JsonNode occurred, long resumedAfter) {
         static Stored of(JsonNode line, int version) {
             int prompt = line.path("prompt_version").asInt(1);
             if (prompt != version) {
@@ -37,7 +40,8 @@ public final class Round implements Closeable {
                     Attempt.fromJson(line),
                     line.path("program").asText(),
                     line.path("cpu_nanos").asLong(),
-                    line.path("occurred"));
+                    line.path("occurred"),
+                    line.path(RESUMED).asLong());
         }
     }
 
@@ -46,11 +50,13 @@ public final class Round implements Closeable {
 
     private final CampaignSettings settings;
     private final CampaignReport report;
+    private final Resumption resumption;
     private final Path folder;
     private final int promptVersion;
     private @Nullable JsonLog log;
     private long stored;
     private long recalled;
+    private long resumedAfter;
     private long spentNanos;
     private long markNanos;
     private long shareNanos = Long.MAX_VALUE;
@@ -63,12 +69,13 @@ public final class Round implements Closeable {
     private String failure = "";
     private boolean isDoubted;
 
-    Round(Campaign.World world, Path folder, int promptVersion, CampaignSettings settings, CampaignReport report) {
+    Round(Campaign.World world, Campaign campaign, int promptVersion, CampaignSettings settings) {
         this.world = world;
-        this.folder = folder;
+        this.folder = campaign.folder;
+        this.resumption = campaign.resumption;
         this.promptVersion = promptVersion;
         this.settings = settings;
-        this.report = report;
+        this.report = campaign.report;
         this.markNanos = settings.cpuClock().getAsLong();
     }
 
@@ -145,20 +152,59 @@ public final class Round implements Closeable {
         return attempt;
     }
 
-    /** Lets a search make its own runs. It learns from each of their steps, so it starts again instead of resuming. */
+    /** Lets a search by rules make its own runs, and stores them. A replay takes other draws wherever the search was resumed. */
     void search(PlanTarget target, BiConsumer<Budget, Predicate<Attempt>> search) throws IOException {
-        if (!replays()) {
+        if (!replays() && resumption.of(world.name()).runs() > 0) {
+            restoreAll(target);
+        } else if (!replays()) {
             log().clear();
         }
-        long nanos = log().hasNext() ? Long.MAX_VALUE : world.cpuNanos();
-        search.accept(settings.budget(Long.MAX_VALUE, nanos), attempt -> {
-            try {
-                keep(target, attempt, next());
-                return wantsMore();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        boolean goesOn = wantsMore();
+        while (goesOn) {
+            resumedAfter = board.attempts();
+            long nanos = log().hasNext() ? Long.MAX_VALUE : world.cpuNanos() - spentNanos;
+            search.accept(settings.budget(Long.MAX_VALUE, nanos).after(resumedAfter), attempt -> {
+                try {
+                    keep(target, attempt, next());
+                    return wantsMore() && !isResumedHere();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            goesOn = board.attempts() > resumedAfter && wantsMore() && isResumedHere();
+        }
+        offer(new Resumption.Done(board.attempts(), spentNanos, 0, List.of()));
+    }
+
+    private boolean isResumedHere() throws IOException {
+        return log().peek(line -> Stored.of(line, promptVersion))
+                .filter(next -> next.resumedAfter() == board.attempts())
+                .isPresent();
+    }
+
+    /** For a proposer that records its runs itself: counts those that it has {@linkplain #settle settled} before an interruption. */
+    public Resumption.Done resume() {
+        Resumption.Done done = resumption.of(world.name());
+        report.startsAgain(done.runs() > 0 ? "" : "its runs so far are no evidence");
+        for (stored = 0; stored < done.runs(); stored++) {
+            count(ScenarioTarget.held(stored + 1));
+        }
+        spentNanos += done.cpuNanos();
+        return done;
+    }
+
+    /** Says that the runs which have held so far leave no doubt, so that they count if the campaign is interrupted and resumed. */
+    public void settle(int covered, List<String> warnings) {
+        offer(new Resumption.Done(board.count(Attempt.Status.HELD), spentNanos, covered, warnings));
+    }
+
+    private void offer(Resumption.Done done) {
+        if (world.target().mayHaveChanged()) {
+            report.startsAgain("the program may read files that workload.files does not list");
+        } else if (!replays()) {
+            report.startsAgain("");
+            resumption.put(world.name(), done);
+        }
     }
 
     private void keep(PlanTarget target, Attempt attempt, @Nullable Stored earlier) throws IOException {
@@ -174,6 +220,9 @@ public final class Round implements Closeable {
                     .put("program", settings.program())
                     .put("prompt_version", promptVersion)
                     .put("cpu_nanos", spentNanos);
+            if (resumedAfter > 0) {
+                line.put(RESUMED, resumedAfter);
+            }
             log().append(occurred.isEmpty() ? line : line.set("occurred", occurred));
         } else {
             stored++;
@@ -240,7 +289,7 @@ public final class Round implements Closeable {
         if (latest == null) {
             return;
         }
-        if (target instanceof ScenarioTarget) {
+        if (target.hasUnorderedWins()) {
             judged = latest;
             failure = ScenarioTarget.failsWithoutAttack(latest) ? latest.reason() : "";
         }

@@ -40,6 +40,8 @@ import java.util.stream.Collectors;
 
 /** Any scenario with nodes: a plan of faults and lies wins if it violates a property that holds without it. */
 public final class ScenarioTarget implements PlanTarget {
+    private static final String NO_VIOLATION = "no property was violated";
+
     private final Scenario scenario;
     private final CancellationToken cancellation;
     private final PlanTrials trials;
@@ -97,6 +99,11 @@ public final class ScenarioTarget implements PlanTarget {
     }
 
     @Override
+    public boolean hasUnorderedWins() {
+        return true;
+    }
+
+    @Override
     public PlanLanguage language() {
         return language;
     }
@@ -140,6 +147,16 @@ public final class ScenarioTarget implements PlanTarget {
         return attempt(number, proposal, run, run.trial() != null && proposal.isWritten() ? transcript(run) : "");
     }
 
+    /** A drawn run of which nothing else is known. */
+    static Attempt held(long number) {
+        return new Attempt(
+                number,
+                Proposal.drawn(List.of()),
+                Attempt.Status.HELD,
+                PlanResult.done(0, null, ""),
+                new Attempt.Observed(List.of(), NO_VIOLATION, "", false));
+    }
+
     static Attempt attempt(long number, Proposal proposal, PlanTrials.Run run, String transcript) {
         Trial trial = run.trial();
         Attempt.Status status = trial == null
@@ -147,7 +164,7 @@ public final class ScenarioTarget implements PlanTarget {
                 : run.won().isEmpty() ? Attempt.Status.HELD : Attempt.Status.WIN;
         String verdict = switch (status) {
             case WIN -> run.won().stream().map(PlanTrials::text).collect(Collectors.joining("; "));
-            case HELD -> "no property was violated";
+            case HELD -> NO_VIOLATION;
             default -> run.unscored();
         };
         return new Attempt(
@@ -191,7 +208,7 @@ public final class ScenarioTarget implements PlanTarget {
      * @param continues receives each attempt
      */
     void search(AttackerKind kind, long seed, Budget budget, Predicate<Attempt> continues) {
-        AtomicLong numbers = new AtomicLong();
+        AtomicLong numbers = new AtomicLong(budget.runs());
         trials.search(kind != AttackerKind.RANDOM, seed, budget, run -> {
             long number = numbers.incrementAndGet();
             Proposal proposal = Proposal.drawn(run.plan());

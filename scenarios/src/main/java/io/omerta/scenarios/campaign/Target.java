@@ -61,6 +61,11 @@ public interface Target {
 
     Heading heading();
 
+    /** Whether results also depend on files that do not select the campaign's folder, so that stored ones may be out of date. */
+    default boolean mayHaveChanged() {
+        return false;
+    }
+
     default Scale scale() {
         return Scale.CREDITS;
     }

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One attacker in one drawn world after another, until it wins. All share the limits for CPU time and for a model. */
@@ -84,7 +83,8 @@ public final class WorldSeries {
                             + Units.duration(drawn.means().horizonSeconds()),
                     ChallengeTarget.of(world, flaws).metIn(settings),
                     kind.needsModel() ? settings.seed() : generator.seed(number),
-                    1);
+                    settings.attempts(),
+                    settings.cpuNanos());
             Attempt loss = round.board.unguaranteed().orElse(null);
             if (series.isWon) {
                 WholeFile.write(folder.resolve("world.yaml"), world.yaml());
@@ -125,30 +125,57 @@ public final class WorldSeries {
             throw new InvalidInputException("--worlds draws from adversary.vary and swarm, which " + scenario.name()
                     + " lacks; add, for example: adversary: {vary: [{key: network.nodes, values: [3, 5, 7]}]}");
         }
-        Iterator<Adversary.World> drawn;
-        int shares = 1;
-        if (worlds == null) {
-            List<Adversary.World> all = Stream.concat(
-                            Stream.of(new Adversary.World("as written", scenario)),
-                            DeclaredWorlds.others(scenario, settings.seed()))
-                    .limit(Math.max(1, settings.attempts() / ATTEMPTS_MIN))
-                    .toList();
-            drawn = all.iterator();
-            shares = all.size();
-        } else {
-            drawn = DeclaredWorlds.draw(scenario, settings.seed(), worlds).iterator();
-        }
         Path folder = settings.folder(
                 scenario.name() + "-" + kind.word() + (worlds == null ? "" : "-worlds"), written.identity());
         WorldSeries series =
                 new WorldSeries(new Campaign(written.heading(), kind.word(), folder, settings), kind, settings);
-        while (series.continues() && drawn.hasNext()) {
-            Adversary.World world = drawn.next();
-            Round round = series.attack(
-                    world.label(), ScenarioTarget.of(world.scenario(), cancellation), settings.seed(), shares);
-            lines.accept(round.world.title() + ": " + round.answer());
+        if (worlds == null) {
+            series.share(scenario, lines);
+        } else {
+            Iterator<Adversary.World> drawn =
+                    DeclaredWorlds.draw(scenario, settings.seed(), worlds).iterator();
+            while (series.continues() && drawn.hasNext()) {
+                series.attack(drawn.next(), settings.attempts(), settings.cpuNanos(), lines);
+            }
         }
         return series.campaign.finish();
+    }
+
+    /** The scenario as written gets half of the limits, and the other settings share the rest. */
+    private void share(Scenario scenario, Consumer<String> lines) throws IOException {
+        List<Adversary.World> others =
+                DeclaredWorlds.others(scenario, settings.seed()).toList();
+        int shares = (int) Math.min(others.size(), settings.attempts() / 2 / ATTEMPTS_MIN);
+        long attempts = shares == 0 ? 0 : settings.attempts() / 2;
+        long nanos = shares == 0 ? 0 : settings.cpuNanos() / 2;
+        attack(
+                new Adversary.World("as written", scenario),
+                settings.attempts() - attempts,
+                settings.cpuNanos() - nanos,
+                lines);
+        int reached = 0;
+        for (; reached < shares && continues(); reached++) {
+            attack(
+                    others.get(reached),
+                    attempts / shares + (reached < attempts % shares ? 1 : 0),
+                    nanos / shares,
+                    lines);
+        }
+        if (reached < others.size() && !isWon && !settings.replays() && campaign.admits("")) {
+            campaign.report.warn((others.size() - reached) + " of the " + others.size()
+                    + " other settings that were drawn had no attempt; raise "
+                    + (reached < shares ? "--budget" : "--attempts"));
+        }
+    }
+
+    private void attack(Adversary.World world, long attempts, long nanos, Consumer<String> lines) throws IOException {
+        Round round = attack(
+                world.label(),
+                ScenarioTarget.of(world.scenario(), settings.context().cancellation()),
+                settings.seed(),
+                attempts,
+                nanos);
+        lines.accept(round.world.title() + ": " + round.answer());
     }
 
     private long leftNanos() {
@@ -159,22 +186,21 @@ public final class WorldSeries {
         return !isWon && leftNanos() > 0 && campaign.admits("world " + (number + 1));
     }
 
-    /** @param shares the world gets one of so many parts of the limits */
-    private Round attack(String label, PlanTarget target, long seed, int shares) throws IOException {
+    /** @param nanos its share of the CPU time */
+    private Round attack(String label, PlanTarget target, long seed, long attempts, long nanos) throws IOException {
         Proposer proposer = campaign.proposer(target, kind, seed);
-        long attempts = settings.attempts() / shares + (number < settings.attempts() % shares ? 1 : 0);
         Round round = campaign.run(new Campaign.World(
                 "world " + ++number,
                 label,
                 target,
                 made -> {
-                    made.share(settings.cpuNanos() / shares, ATTEMPTS_MIN);
+                    made.share(nanos, ATTEMPTS_MIN);
                     proposer.propose(made);
                     made.tick();
                     // Without a limit of attempts, an only world is meant to end with its time.
                     if (made.spentNanos() >= settings.cpuNanos()
                             && made.board.attempts() < attempts
-                            && (shares > 1 || attempts < Long.MAX_VALUE)
+                            && (nanos < settings.cpuNanos() || attempts < Long.MAX_VALUE)
                             && made.win().isEmpty()) {
                         made.doubt("the whole budget was spent in this one world; raise --budget, or lower --attempts");
                     }

@@ -5,13 +5,13 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.record.Outcome;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * {@code tries.csv}: a row for each thing that a command which looks for something has tried, in that order. The first columns
@@ -34,12 +34,24 @@ public final class TriesCsv implements Closeable {
      * @throws InvalidInputException if it cannot be written
      */
     public TriesCsv(Path file, List<String> further) {
+        this(file, further, false);
+    }
+
+    /** @param goesOn whether to add to the rows that the file has, if it exists */
+    public TriesCsv(Path file, List<String> further, boolean goesOn) {
         this.file = file;
         List<String> columns = new ArrayList<>(COLUMNS);
         columns.addAll(further);
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
-            this.csv = CsvWriter.create(file, columns);
+            if (goesOn && Files.exists(file)) {
+                try (Stream<String> lines = Files.lines(file)) {
+                    rows = (int) lines.count() - 1;
+                }
+                this.csv = CsvWriter.append(file, columns.size());
+            } else {
+                this.csv = CsvWriter.create(file, columns);
+            }
         } catch (IOException e) {
             throw unwritable(e);
         }
@@ -69,11 +81,10 @@ public final class TriesCsv implements Closeable {
     }
 
     private InvalidInputException unwritable(IOException e) {
-        String reason = e instanceof FileSystemException failure && failure.getReason() != null
-                ? failure.getReason()
-                : e.getMessage();
         return new InvalidInputException(
-                "cannot write " + file + ": " + reason + "; free disk space, or choose another folder", e);
+                InvalidInputException.ofFile("cannot write " + file, e).getMessage()
+                        + "; choose a folder that can be written and has room",
+                e);
     }
 
     @Override

@@ -26,6 +26,12 @@ public final class Budget {
         this.cancellation = cancellation;
     }
 
+    /** Counts the runs of a search that is resumed, and gives this budget. */
+    public Budget after(long earlierRuns) {
+        runs += earlierRuns;
+        return this;
+    }
+
     /** Takes one run; false if there is none left. */
     boolean take() {
         if (isSpent()) {

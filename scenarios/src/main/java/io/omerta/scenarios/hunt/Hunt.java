@@ -57,6 +57,7 @@ public final class Hunt {
     private final Set<String> known;
     private final OrderedRuns<Ended> runs;
     private final Iterator<ScenarioDraft> settings;
+    private final long seed;
     private final RandomStream lots;
     private final List<RuleSearch> searches = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
@@ -96,7 +97,13 @@ public final class Hunt {
                 : DeclaredWorlds.others(scenario, scenario.seed())
                         .map(world -> FirstFailure.alone(world.scenario()))
                         .iterator();
-        this.lots = new RandomStreams(scenario.seed()).stream("hunt.lots");
+        long earlier = trials.budget().runs();
+        // A search that is resumed must not draw its earlier runs again.
+        this.seed = earlier == 0
+                ? scenario.seed()
+                : new RandomStreams(scenario.seed())
+                        .stream("hunt.after-" + earlier).nextLong();
+        this.lots = new RandomStreams(seed).stream("hunt.lots");
     }
 
     /**
@@ -308,8 +315,7 @@ public final class Hunt {
                 trial == null ? 0 : mostEvents(trial),
                 isNew -> {
                     if (trial != null) {
-                        RandomStreams streams =
-                                new RandomStreams(RandomStreams.replicationSeed(scenario.seed(), searches.size()));
+                        RandomStreams streams = new RandomStreams(RandomStreams.replicationSeed(seed, searches.size()));
                         searches.add(new RuleSearch(setting, trial, steps, means, mode, streams));
                     } else if (!trials.budget().isOver()) {
                         unsearched++;

@@ -31,8 +31,11 @@ public final class HuntTries implements AutoCloseable {
     private final List<String> settings = new ArrayList<>(SETTINGS);
     private final TriesCsv table;
 
-    /** @throws io.omerta.scenarios.model.InvalidInputException if the file cannot be written */
-    public HuntTries(Path file, Scenario scenario) {
+    /**
+     * @param goesOn whether the rows of an interrupted hunt stay
+     * @throws io.omerta.scenarios.model.InvalidInputException if the file cannot be written
+     */
+    public HuntTries(Path file, Scenario scenario, boolean goesOn) {
         List<Scenario> hunted = Stream.concat(
                         Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
                 .toList();
@@ -53,7 +56,7 @@ public final class HuntTries implements AutoCloseable {
                 .forEach(settings::add);
         List<String> columns = new ArrayList<>(MEASURED);
         columns.addAll(settings);
-        this.table = new TriesCsv(file, columns);
+        this.table = new TriesCsv(file, columns, goesOn);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.omerta.scenarios.model;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
@@ -27,6 +28,8 @@ public class InvalidInputException extends RuntimeException {
             reason = "permission denied";
         } else if (cause instanceof NoSuchFileException) {
             reason = "it does not exist";
+        } else if (cause instanceof FileAlreadyExistsException taken) {
+            reason = taken.getFile() + " is a file";
         }
         return new InvalidInputException(what + ": " + (reason == null ? cause : reason), cause);
     }

@@ -45,7 +45,9 @@ public final class Scoreboard {
                     .filter(move -> move.status() != PlanResult.Status.REFUSED)
                     .count();
         }
-        if (improves || attempt.proposal().isWritten() || attempt.status() != Attempt.Status.WITHIN_BOUND) {
+        if (improves
+                || attempt.proposal().isWritten()
+                || (attempt.status() != Attempt.Status.WITHIN_BOUND && attempt.status() != Attempt.Status.HELD)) {
             listed.add(attempt);
             if (listed.size() > LISTED_MAX) {
                 listed.remove(0);
