@@ -3,9 +3,13 @@ package io.omerta.node.config;
 import io.omerta.node.availability.DailyHours;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.platform.Architecture;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.v3.node.MonetaryPolicy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -324,6 +328,48 @@ public record ConfigKey<T>(
             true,
             Offering::quota);
 
+    public static final ConfigKey<Boolean> POLICY = new ConfigKey<>(
+            "policy.enabled",
+            "true or false",
+            "false",
+            "Whether this node, as the steward, raises the grant while money is short, and paces the admissions that its owner approves.",
+            true,
+            Quantity::truth);
+    public static final ConfigKey<Long> POLICY_GRANT_MAX = new ConfigKey<>(
+            "policy.grant_max",
+            "credits",
+            Amount.text(MonetaryPolicy.DEFAULT.grantMaxMicros()),
+            "The policy never raises the grant beyond this. No raise can be taken back.",
+            true,
+            ConfigKey::grant);
+    public static final ConfigKey<Integer> POLICY_RAISE = new ConfigKey<>(
+            "policy.raise",
+            "0 % to 100 %",
+            MonetaryPolicy.DEFAULT.raisePercent() + " %",
+            "The most by which it raises the grant in a period.",
+            true,
+            text -> Quantity.percent(text, 100));
+    public static final ConfigKey<Integer> POLICY_PERIOD = new ConfigKey<>(
+            "policy.period",
+            "1 d to " + MonetaryPolicy.PERIOD_DAYS_MAX + " d",
+            MonetaryPolicy.DEFAULT.periodDays() + " d",
+            "The time over which raise, admissions and growth count, in whole days.",
+            true,
+            ConfigKey::period);
+    public static final ConfigKey<Integer> POLICY_ADMISSIONS = new ConfigKey<>(
+            "policy.admissions",
+            "number",
+            Integer.toString(MonetaryPolicy.DEFAULT.admissionsMin()),
+            "Approved admissions that it releases in a period, whatever the balances are.",
+            true,
+            Offering::count);
+    public static final ConfigKey<Integer> POLICY_GROWTH = new ConfigKey<>(
+            "policy.growth",
+            "0 % to 100 %",
+            MonetaryPolicy.DEFAULT.growthPercent() + " %",
+            "Unless money is plentiful, it releases up to this share of the members in a period, if that is more.",
+            true,
+            text -> Quantity.percent(text, 100));
     public static final ConfigKey<Optional<InetSocketAddress>> HTTP = new ConfigKey<>(
             "admin.http",
             "address:port or off",
@@ -396,6 +442,23 @@ public record ConfigKey<T>(
         return bytes;
     }
 
+    private static long grant(String text) {
+        long micros = Amount.micros(text);
+        if (micros > MoneyTerms.AMOUNT_MAX) {
+            throw new IllegalArgumentException("it is at most " + Amount.text(MoneyTerms.AMOUNT_MAX) + " credits");
+        }
+        return micros;
+    }
+
+    private static int period(String text) {
+        Duration period = Duration.ofMillis(Quantity.millis(text));
+        if (!period.equals(Duration.ofDays(Math.clamp(period.toDays(), 1, MonetaryPolicy.PERIOD_DAYS_MAX)))) {
+            throw new IllegalArgumentException(
+                    "it is 1 to " + MonetaryPolicy.PERIOD_DAYS_MAX + " whole days, such as 30 d");
+        }
+        return (int) period.toDays();
+    }
+
     /** All keys, in the order of the file. */
     public static List<ConfigKey<?>> all() {
         return List.of(
@@ -445,6 +508,12 @@ public record ConfigKey<T>(
                 FORGIVEN_PERCENT,
                 REGISTRIES,
                 IMAGE_QUOTA,
+                POLICY,
+                POLICY_GRANT_MAX,
+                POLICY_RAISE,
+                POLICY_PERIOD,
+                POLICY_ADMISSIONS,
+                POLICY_GROWTH,
                 HTTP,
                 STATUS_PAGE,
                 MONEY_METRICS,

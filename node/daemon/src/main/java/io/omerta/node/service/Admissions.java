@@ -48,27 +48,50 @@ final class Admissions {
         members.requireOffice(undo ? "nobody was removed" : "nobody was admitted");
         List<PeerId> witnesses = witnesses();
         List<Long> had = grantsMicros(peers);
+        List<PeerId> before = node.policy().waiting();
+        List<PeerId> waiting = List.of();
         if (undo) {
             Membership list = members.membership();
-            List<PeerId> unlisted =
-                    peers.stream().filter(peer -> !list.isListed(peer)).toList();
+            List<PeerId> unlisted = peers.stream()
+                    .filter(peer -> !list.isListed(peer) && !before.contains(peer))
+                    .toList();
             if (!unlisted.isEmpty()) {
                 throw new NodeRefusedException("nobody was removed, because these are not admitted: "
                         + members.names(unlisted) + "; \"omerta node members\" lists those that are");
             }
+            node.policy().withdraw(peers);
             members.sign(new MemberCommand.Remove(peers), "nobody was removed");
         } else {
-            members.sign(new MemberCommand.Admit(peers, withGrant), "nobody was admitted");
+            waiting = withGrant ? node.policy().approve(peers) : List.of();
+            List<PeerId> rest = without(peers, waiting);
+            if (!rest.isEmpty()) {
+                members.sign(new MemberCommand.Admit(rest, withGrant), "nobody was admitted");
+            }
         }
         Membership after = members.membership();
+        List<PeerId> done = without(peers, waiting);
         ObjectNode answer = JSON.createObjectNode()
-                .put(undo ? "removed" : "admitted", members.names(peers))
+                .put(undo ? "removed" : "admitted", done.isEmpty() ? "nobody yet" : members.names(done))
                 .put("members", after.listed().size() - 1)
                 .put("member_list", members.summary(after));
+        if (!waiting.isEmpty()) {
+            answer.put(
+                    "approved",
+                    members.names(waiting)
+                            + "; the monetary policy releases them in turn, and \"omerta node status\" shows its pace");
+        }
         if (!undo) {
-            describeGrants(peers, had, after, answer);
+            describeGrants(
+                    done,
+                    done.stream().map(peer -> had.get(peers.indexOf(peer))).toList(),
+                    after,
+                    answer);
         }
         return describeWitnesses(witnesses, answer);
+    }
+
+    private static List<PeerId> without(List<PeerId> peers, List<PeerId> others) {
+        return peers.stream().filter(peer -> !others.contains(peer)).toList();
     }
 
     private void describeGrants(List<PeerId> peers, List<Long> hadMicros, Membership list, ObjectNode answer) {

@@ -142,6 +142,7 @@ final class NodeAdmin {
         answer.put("network", node.folder().network().networkId());
         answer.put("grace_period", node.peer().terms().grace().text());
         new NodeMembers(node).describe(answer);
+        node.policy().describe(answer);
         new MarketStatus(node).describe(answer);
         new V3Status(node).describe(answer);
         answer.put("port", node.port());

@@ -158,7 +158,10 @@ final class NodeMembers {
                                 .orElse("none"))
                 .put("member_list", summary(list))
                 .put("listed", list.isListed(node.peerId()));
-        List<PeerId> waiting = isSteward(list) ? waiting() : List.of();
+        List<PeerId> approved = node.policy().waiting();
+        List<PeerId> waiting = isSteward(list)
+                ? waiting().stream().filter(peer -> !approved.contains(peer)).toList()
+                : List.of();
         return waiting.isEmpty()
                 ? answer
                 : answer.put("waiting_for_admission", names(waiting) + "; \"omerta node admit PEER...\" lists them");

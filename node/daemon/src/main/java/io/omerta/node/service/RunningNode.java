@@ -88,6 +88,7 @@ public final class RunningNode implements AutoCloseable {
     private final NeighbourTerms neighbourTerms;
     private final Connectivity connectivity;
     private final NameExchange nameExchange;
+    private final StewardPolicy policy;
     private volatile boolean leaves;
     private volatile boolean closed;
     private volatile boolean restarts;
@@ -154,6 +155,7 @@ public final class RunningNode implements AutoCloseable {
             opened(Recurring.until("clock", Duration.ofSeconds(1), clocks::confirm));
             this.neighbourTerms = new NeighbourTerms(peer, mesh, neighbours, names, log);
             opened(new Recurring("terms", Duration.ofSeconds(1), TERMS_PERIOD, neighbourTerms::poll));
+            this.policy = new StewardPolicy(this, log);
             if (baseWatch.isEmpty()) {
                 serveLedger();
             }
@@ -243,6 +245,7 @@ public final class RunningNode implements AutoCloseable {
         opened(invariants.watch(peer, LedgerWatch.PERIOD));
         opened(Company.keep(peer, mesh, neighbours));
         ledger.listen(new LimitLog(names, log));
+        opened(new Recurring("policy", Duration.ofSeconds(1), Duration.ofSeconds(1), policy::step));
         migration.ifPresent(moved -> opened(moved.serve(mesh)));
     }
 
@@ -387,6 +390,10 @@ public final class RunningNode implements AutoCloseable {
 
     Admissions admissions() {
         return new Admissions(this);
+    }
+
+    StewardPolicy policy() {
+        return policy;
     }
 
     /** Empty unless the node was imported. */

@@ -33,7 +33,7 @@ final class V3Supply {
         if (grant != null) {
             raise(micros(grant));
         }
-        return grants();
+        return node.policy().addDecisions(grants(), Integer.MAX_VALUE);
     }
 
     private static long micros(String credits) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.peer.v3.StoredHistory;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Base;
@@ -21,6 +22,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -137,10 +139,7 @@ public final class HistoryJson {
                         .put("witness", testimony.witness().toHex())
                         .put("term", hex(testimony.term()))
                         .set("ids", ids(testimony.ids()));
-            case Fact.Admission admission ->
-                act("admission", admission)
-                        .put("member", admission.member().toHex())
-                        .put("grant", admission.grantMicros());
+            case Fact.Admission admission -> admission(admission);
             case Fact.Addition addition ->
                 act("addition", addition)
                         .put("member", addition.member().toHex())
@@ -221,6 +220,21 @@ public final class HistoryJson {
             return json.put("kind", "top-up").put("amount", topUp.totalMicros()).put("lock", hex(topUp.lock()));
         }
         return json.put("kind", "repeat").set("repeats", entry(entry.origin()));
+    }
+
+    private static ObjectNode admission(Fact.Admission admission) {
+        ObjectNode json = act("admission", admission)
+                .put("member", admission.member().toHex())
+                .put("grant", admission.grantMicros());
+        PolicyNote note = admission.note();
+        if (note != null) {
+            json.putObject("policy")
+                    .put("day", note.day())
+                    .put("raises", note.isRaise())
+                    .put("cause", note.cause().name().toLowerCase(Locale.ROOT))
+                    .put("median", note.medianMicros());
+        }
+        return json;
     }
 
     private static ObjectNode act(String type, Fact.StewardAct act) {

@@ -2,6 +2,7 @@ package io.omerta.protocol.members;
 
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
@@ -44,6 +45,48 @@ public sealed interface MemberCommand {
         @Override
         public Input.Command toInput() {
             return input(NAME, peers, List.of(), withGrant, 0, "");
+        }
+    }
+
+    /** The steward signs a decision of its monetary policy: an admission with this grant and note for each peer. */
+    record Enact(List<PeerId> peers, long grantMicros, PolicyNote note) implements MemberCommand {
+        private static final String NAME = "members-enact";
+
+        public Enact {
+            peers = List.copyOf(peers);
+        }
+
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command(
+                    NAME,
+                    CanonicalEncoder.encode(ValueList.of(
+                            ValueList.of(peers),
+                            new Value.Int(grantMicros),
+                            new Value.Int(note.day()),
+                            new Value.Bool(note.isRaise()),
+                            new Value.Int(note.cause().ordinal()),
+                            new Value.Int(note.medianMicros()))));
+        }
+
+        private static @Nullable Enact of(ValueList fields) {
+            List<PeerId> peers = fields.size() == 6 ? peersOf(fields.get(0)) : null;
+            return peers != null
+                            && fields.get(1) instanceof Value.Int grant
+                            && fields.get(2) instanceof Value.Int day
+                            && fields.get(3) instanceof Value.Bool raises
+                            && fields.get(4) instanceof Value.Int cause
+                            && fields.get(5) instanceof Value.Int median
+                            && PolicyNote.isWellFormed(day.value(), cause.value(), median.value())
+                    ? new Enact(
+                            peers,
+                            grant.value(),
+                            new PolicyNote(
+                                    day.value(),
+                                    raises.value(),
+                                    PolicyNote.Cause.values()[(int) cause.value()],
+                                    median.value()))
+                    : null;
         }
     }
 
@@ -158,6 +201,9 @@ public sealed interface MemberCommand {
                 || !(new CanonicalDecoder().decode(input.argument()) instanceof Decoded.Accepted accepted)
                 || !(accepted.value() instanceof ValueList fields)) {
             return null;
+        }
+        if (input.name().equals(Enact.NAME)) {
+            return Enact.of(fields);
         }
         if (fields.size() == 2
                 && fields.get(0) instanceof PeerId from

@@ -71,6 +71,7 @@ final class MemberCommands {
                 node.links().receive(notice.from(), Memberships.statementsOf(notice.statements()), nowMillis);
             case MemberCommand.Admit admit ->
                 admit(admit.peers().stream().distinct().toList(), admit.withGrant(), nowMillis);
+            case MemberCommand.Enact enact -> enact(enact, nowMillis);
             case MemberCommand.Remove remove ->
                 remove(remove.peers().stream().filter(members()::isListed).toList(), false, nowMillis);
             case MemberCommand.Expel expel -> remove(expel.peers(), true, nowMillis);
@@ -94,14 +95,27 @@ final class MemberCommands {
 
     // ---- Members
 
-    private void admit(List<PeerId> peers, boolean withGrant, long nowMillis) {
+    private void requireRoom(List<PeerId> peers) {
         requireList();
-        Membership before = members();
-        if (before.listed().size()
-                        + peers.stream().filter(peer -> !before.isListed(peer)).count()
+        Membership list = members();
+        if (list.listed().size()
+                        + peers.stream().filter(peer -> !list.isListed(peer)).count()
                 > MemberList.MEMBERS_MAX) {
             throw new IllegalArgumentException("a network has at most " + MemberList.MEMBERS_MAX + " members");
         }
+    }
+
+    private void enact(MemberCommand.Enact decision, long nowMillis) {
+        requireRoom(decision.peers());
+        office.admit(decision.peers(), decision.grantMicros(), decision.note(), nowMillis);
+        if (!decision.note().isRaise()) {
+            proposeIfFree(withPlacesFilled(true), nowMillis);
+        }
+    }
+
+    private void admit(List<PeerId> peers, boolean withGrant, long nowMillis) {
+        requireRoom(peers);
+        Membership before = members();
         Predicate<PeerId> isGranted = peer -> withGrant && !before.denied().contains(peer);
         office.admit(
                 peers.stream()

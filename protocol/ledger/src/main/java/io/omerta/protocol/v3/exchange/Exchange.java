@@ -99,6 +99,12 @@ public final class Exchange {
         return Collections.unmodifiableSet(reconciling);
     }
 
+    /** Whether a linked peer has sent all that it had, and nothing is being fetched from it now. */
+    public boolean isInStepWith(PeerId peer) {
+        Link link = links.get(peer);
+        return link != null && link.hasSentAll && link.reconciliation == null;
+    }
+
     /** Empty unless the node is reconciling, and has gained something by it. */
     public Optional<Download> download() {
         return reconciling.isEmpty() || download.statements() == 0 ? Optional.empty() : Optional.of(download);
@@ -463,6 +469,7 @@ public final class Exchange {
             if (isLacking && link.isListed && !reconciliation.isComplete()) {
                 link.askAgainMillis = nowMillis + LACKING_MILLIS;
             }
+            link.hasSentAll |= reconciliation.isComplete();
             transport.reconciled(link.peer, reconciliation.isComplete());
         } else {
             ask(link, reconciliation, null, nowMillis);

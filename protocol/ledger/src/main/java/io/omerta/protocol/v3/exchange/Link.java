@@ -41,6 +41,9 @@ final class Link {
 
     boolean isInTree = true;
 
+    /** Whether a reconciliation has brought all that it had. */
+    boolean hasSentAll;
+
     /** Whether its last news has announced a statement that the tree should have brought. */
     boolean isRepairing;
 

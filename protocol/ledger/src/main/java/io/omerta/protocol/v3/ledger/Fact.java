@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.v3.store.Added;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -121,6 +122,7 @@ public sealed interface Fact {
      *
      * @param endsGrant whether the member is to get no grant, now or later
      * @param overrides has the member's removals that the steward knew
+     * @param note null unless the monetary policy has signed it
      */
     record Admission(
             Hash id,
@@ -130,10 +132,24 @@ public sealed interface Fact {
             long grantMicros,
             @Added boolean isWitnessed,
             @Added boolean endsGrant,
-            @Added List<Hash> overrides)
+            @Added List<Hash> overrides,
+            @Added(5) @Nullable PolicyNote note)
             implements StewardAct {
         public Admission {
             overrides = List.copyOf(overrides);
+        }
+
+        /** One that the steward's owner has ordered. */
+        public Admission(
+                Hash id,
+                PeerId steward,
+                @Nullable Hash previous,
+                PeerId member,
+                long grantMicros,
+                boolean isWitnessed,
+                boolean endsGrant,
+                List<Hash> overrides) {
+            this(id, steward, previous, member, grantMicros, isWitnessed, endsGrant, overrides, null);
         }
 
         /** One that belongs to a member list. */

@@ -164,6 +164,11 @@ public final class History {
         return follows;
     }
 
+    /** All acts that count in the ledger. Seals are without their ids. */
+    public Collection<StewardAct> acts() {
+        return Collections.unmodifiableCollection(stewards.acts());
+    }
+
     /** The witnessed acts that count and have no seal. */
     public Collection<StewardAct> unsealedActs() {
         return Collections.unmodifiableCollection(unsealedActs.values());

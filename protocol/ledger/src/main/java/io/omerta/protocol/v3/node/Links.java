@@ -135,6 +135,11 @@ public final class Links {
         return exchange.reconciling().contains(peer);
     }
 
+    /** Whether a peer has sent all that it had since its link came up, and nothing is being fetched from it now. */
+    public boolean isInStepWith(PeerId peer) {
+        return exchange.isInStepWith(peer);
+    }
+
     /** A message that pushes any bytes as statements to a peer. */
     public byte[] encodeNews(PeerId peer, List<ByteString> statements) {
         return exchange.encodeNews(peer, statements);

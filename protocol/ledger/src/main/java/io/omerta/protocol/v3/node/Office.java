@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.members.Choice;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Term;
@@ -18,6 +19,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
@@ -126,6 +128,21 @@ public final class Office {
      * @param grantMicros null if they are never to get one
      */
     public void admit(List<PeerId> members, @Nullable Long grantMicros, long nowMillis) {
+        admitEach(
+                members,
+                (member, named) -> author.admission(steward.actsHead(), member, grantMicros, named),
+                nowMillis);
+    }
+
+    /** The same for a decision of the {@link MonetaryPolicy}. */
+    public void admit(List<PeerId> members, long grantMicros, PolicyNote note, long nowMillis) {
+        admitEach(
+                members,
+                (member, named) -> author.admission(steward.actsHead(), member, grantMicros, named, note),
+                nowMillis);
+    }
+
+    private void admitEach(List<PeerId> members, BiFunction<PeerId, List<Hash>, Statement> admission, long nowMillis) {
         require(actRefusal());
         for (PeerId member : members) {
             if (history.roll().removals(member).size() > REMOVALS_MAX) {
@@ -139,7 +156,7 @@ public final class Office {
             List<Hash> named = Stream.concat(
                             history.roll().removals(member).stream(), known.openings(publishAt(nowMillis)).stream())
                     .toList();
-            publish.accept(author.admission(steward.actsHead(), member, grantMicros, named), nowMillis);
+            publish.accept(admission.apply(member, named), nowMillis);
         }
         wake.accept(nowMillis);
     }

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.statement;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.SharedKey;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -87,6 +88,21 @@ public final class Author {
                 member,
                 grantMicros == null ? Value.Absent.INSTANCE : new Value.Int(grantMicros),
                 ValueList.of(offices));
+    }
+
+    /** One that the monetary policy has decided. */
+    public Statement admission(
+            @Nullable Hash previous, PeerId member, long grantMicros, List<Hash> offices, PolicyNote note) {
+        return sign(
+                Kind.ADMISSION,
+                before(previous),
+                member,
+                new Value.Int(grantMicros),
+                ValueList.of(offices),
+                new Value.Int(note.day()),
+                new Value.Bool(note.isRaise()),
+                new Value.Int(note.cause().ordinal()),
+                new Value.Int(note.medianMicros()));
     }
 
     public Statement removal(

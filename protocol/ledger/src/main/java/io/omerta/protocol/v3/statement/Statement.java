@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
@@ -204,16 +205,7 @@ public final class Statement {
                 yield own == null ? null : outcome(own);
             }
             case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids(), (Hash) struct.get("term")) : null;
-            case ADMISSION ->
-                new Admission(
-                        id,
-                        signer(),
-                        previous,
-                        peer("member"),
-                        field("grant") instanceof Value.Int grant ? grant.value() : 0,
-                        isWitnessed(),
-                        field("grant") instanceof Value.Absent,
-                        all("offices", Hash.class));
+            case ADMISSION -> admission();
             case REMOVAL -> new Removal(id, signer(), previous, peer("member"), flag("expels"));
             case KEY_CHANGE -> new KeyChange(id, signer(), previous, requireNonNull(newKey()), hash("seed"));
             case MEMBER_LIST -> LedgerList.roster(list(), reader.network(), reader.hasher());
@@ -241,6 +233,27 @@ public final class Statement {
                         ? new Seal(id, signer(), previous, ids())
                         : null;
         };
+    }
+
+    private @Nullable Admission admission() {
+        PolicyNote note = null;
+        if (struct.get("cause") != null) {
+            if (!PolicyNote.isWellFormed(number("day"), number("cause"), number("median"))) {
+                return null;
+            }
+            note = new PolicyNote(
+                    number("day"), flag("raises"), PolicyNote.Cause.values()[(int) number("cause")], number("median"));
+        }
+        return new Admission(
+                id,
+                signer(),
+                previous,
+                peer("member"),
+                field("grant") instanceof Value.Int grant ? grant.value() : 0,
+                isWitnessed(),
+                field("grant") instanceof Value.Absent,
+                all("offices", Hash.class),
+                note);
     }
 
     private static boolean takesTestimony(@Nullable Fact fact) {

@@ -50,10 +50,10 @@ final class Forms {
             (bytes, out) -> writeBytes(bytes.toByteArray(), out),
             in -> ByteString.ofOwned(take(in, in.getInt())));
 
-    static final Forms TODAY = new Forms(4);
+    static final Forms TODAY = new Forms(5);
 
     /** Without what was {@link Added} since, the oldest first. */
-    static final List<Forms> EARLIER = List.of(new Forms(2), new Forms(3));
+    static final List<Forms> EARLIER = List.of(new Forms(2), new Forms(3), new Forms(4));
 
     private final ClassValue<Layout> layouts = new ClassValue<>() {
         @Override

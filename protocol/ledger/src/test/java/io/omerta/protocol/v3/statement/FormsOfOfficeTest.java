@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.members.SharedKey;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.v3.fuzz.Club;
 import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Drawn statements of each form that terms have brought. */
 class FormsOfOfficeTest {
-    private static final int FORMS = 12;
+    private static final int FORMS = 13;
 
     private final Club club = new Club(1, LedgerTerms.STANDARD.on(new Base(List.of(), List.of())));
     private final Author author = club.identity().author;
@@ -104,6 +105,16 @@ class FormsOfOfficeTest {
                 new Drawn(
                         author.dated(author.term(other, peers, flag, key, List.of(peer), given), number),
                         id -> new Term(id, self, other, peers.getFirst(), peers, flag, key, List.of(peer), needs));
+            case 11 -> {
+                PolicyNote note = new PolicyNote(
+                        random.nextInt(100_000),
+                        flag,
+                        PolicyNote.Cause.values()[random.nextInt(4)],
+                        random.nextLong(1L << 40));
+                yield new Drawn(
+                        author.admission(null, peer, number, offices, note),
+                        id -> new Admission(id, self, null, peer, number, true, false, offices, note));
+            }
             default -> new Drawn(author.follow(other, number), id -> new Follow(id, self, other, number));
         };
     }
