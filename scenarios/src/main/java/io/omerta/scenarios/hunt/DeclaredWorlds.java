@@ -39,7 +39,7 @@ public final class DeclaredWorlds {
         Adversary adversary = Adversary.of(scenario);
         Stream<Adversary.World> worlds = adversary.vary().isEmpty()
                 ? Stream.of(new Adversary.World("", scenario))
-                : adversary.worlds(scenario, seed, count);
+                : adversary.worlds(scenario, seed, Long.MAX_VALUE);
         Set<ScenarioDraft> seen = new HashSet<>(known);
         int[] repeats = {0};
         if (scenario.swarm() != null) {

@@ -120,7 +120,7 @@ public record Trial(
     /** The same for a scenario that differs from one that has been run only in its seed, faults or moves. */
     static @Nullable Trial ofChecked(
             Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
-        return of(context -> ScenarioRun.runChecked(scenario, context), scenario, mostEvents, isOver, watch);
+        return of(context -> ScenarioRun.runForVerdicts(scenario, context), scenario, mostEvents, isOver, watch);
     }
 
     private static @Nullable Trial of(

@@ -53,6 +53,15 @@ public final class ScenarioRun {
         return run.outcome(startedMillis);
     }
 
+    /** As {@link #runChecked}, for a search, which reads no report. */
+    @API(status = API.Status.INTERNAL)
+    public static RunOutcome runForVerdicts(Scenario scenario, RunContext context) {
+        ScenarioRun run = new ScenarioRun(scenario, context);
+        Rounds.run(List.of(run), context, Rounds.Company.NOBODY);
+        return OutcomeAssembly.withoutReport(
+                scenario, context, context.clock().millis(), run.parts(), run.isComplete());
+    }
+
     /**
      * Runs only those replications that an earlier run has ended: what it was interrupted for may never end.
      *
@@ -71,9 +80,13 @@ public final class ScenarioRun {
                         record.trace().index(),
                         List.of()))
                 .toList();
-        ReplicationBatch.run(tasks.size(), tasks::get, context, (number, found) -> Objects.requireNonNull(
-                        byName.get(tasks.get(number).variant()))
-                .take(found));
+        ReplicationBatch.run(
+                tasks.size(),
+                tasks::get,
+                context,
+                (number, found) -> Objects.requireNonNull(
+                                byName.get(tasks.get(number).variant()))
+                        .take(found));
         return run.outcome(startedMillis);
     }
 
@@ -105,15 +118,14 @@ public final class ScenarioRun {
      */
     @API(status = API.Status.INTERNAL)
     public RunOutcome outcome(long startedMillis) {
+        return OutcomeAssembly.of(scenario, context, startedMillis, parts(), isComplete());
+    }
+
+    private List<OutcomeAssembly.Part> parts() {
         List<OutcomeAssembly.Part> parts = variants.stream()
                 .map(VariantRun::part)
                 .filter(part -> !part.findings().isEmpty())
                 .toList();
-        return OutcomeAssembly.of(
-                scenario,
-                context,
-                startedMillis,
-                parts.isEmpty() ? List.of(variants.get(0).part()) : parts,
-                isComplete());
+        return parts.isEmpty() ? List.of(variants.get(0).part()) : parts;
     }
 }

@@ -48,8 +48,7 @@ public final class Replications<R> {
     private @Nullable ReplicationFailure failure;
 
     /** Given up at a failure. A watcher may still hold the model that has filled the heap, and reporting that takes memory too. */
-    @SuppressWarnings("UnusedVariable")
-    private volatile byte @Nullable [] reserve = new byte[1 << 20];
+    private static volatile byte @Nullable [] reserve;
 
     private Replications(
             long experimentSeed,
@@ -112,6 +111,10 @@ public final class Replications<R> {
 
     private ReplicationResults<R> run(int threads) {
         List<Thread> workers = new ArrayList<>();
+        // One for the process: a search starts a thousand sets in a second.
+        if (reserve == null) {
+            reserve = new byte[1 << 20];
+        }
         try {
             for (int i = 0; i < threads; i++) {
                 Thread worker = new Thread(this::work, "replications-" + i);
@@ -120,8 +123,10 @@ public final class Replications<R> {
                 workers.add(worker);
             }
             collect(threads);
-        } finally {
+        } catch (OutOfMemoryError full) {
             reserve = null;
+            throw full;
+        } finally {
             wantedBelow.set(0);
             join(workers);
         }

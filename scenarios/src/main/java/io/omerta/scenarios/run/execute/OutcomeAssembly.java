@@ -90,7 +90,13 @@ public final class OutcomeAssembly {
     /** @param complete whether no replication was left out */
     public static RunOutcome of(
             Scenario scenario, RunContext context, long startedMillis, List<Part> parts, boolean complete) {
-        return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome();
+        return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome(true);
+    }
+
+    /** The same without the setup and the highlights, which cost as much as a short run. */
+    public static RunOutcome withoutReport(
+            Scenario scenario, RunContext context, long startedMillis, List<Part> parts, boolean complete) {
+        return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome(false);
     }
 
     /** What its replications noticed of a variant, beyond what was known before the run. */
@@ -135,7 +141,7 @@ public final class OutcomeAssembly {
         return RunSetup.table(lines, "variants");
     }
 
-    private RunOutcome outcome() {
+    private RunOutcome outcome(boolean isReported) {
         List<Verdict> verdicts = new ArrayList<>();
         List<Metric> metrics = new ArrayList<>();
         List<ReplicationRecord> traces = new ArrayList<>();
@@ -186,9 +192,11 @@ public final class OutcomeAssembly {
                 tables.add(SwarmTable.of(part.scenario().swarm(), part.variant(), part.findings()));
             }
         }
-        tables.addAll(CoverageTable.of(coverage));
-        tables.addAll(setup());
-        tables.addAll(RunSetup.settings(scenario, scenarios, ""));
+        if (isReported) {
+            tables.addAll(CoverageTable.of(coverage));
+            tables.addAll(setup());
+            tables.addAll(RunSetup.settings(scenario, scenarios, ""));
+        }
         List<String> notes = new ArrayList<>(scenario.report().notes());
         parts.forEach(part -> part.scenario().report().notes().stream()
                 .filter(note -> !scenario.report().notes().contains(note))
@@ -211,7 +219,10 @@ public final class OutcomeAssembly {
                                 tables,
                                 drawn,
                                 Warnings.notes(notes, warnings),
-                                ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts),
+                                isReported
+                                        ? ModelHighlights.added(
+                                                highlights(verdicts), findingsByVariant(), metrics, verdicts)
+                                        : Highlights.NONE,
                                 warnings)
                         .withUnnoted(Warnings.once(omitted, "variants")),
                 traces,

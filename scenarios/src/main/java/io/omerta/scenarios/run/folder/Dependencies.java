@@ -10,9 +10,15 @@ import java.util.TreeMap;
 
 /** Versions of the libraries and of the built-in models that results depend on. */
 final class Dependencies {
+    private static final Map<String, String> VERSIONS = read();
+
     private Dependencies() {}
 
     static Map<String, String> versions() {
+        return new TreeMap<>(VERSIONS);
+    }
+
+    private static Map<String, String> read() {
         Properties properties = new Properties();
         try (var resource = Dependencies.class.getResourceAsStream("dependencies.properties")) {
             if (resource != null) {
