@@ -1,8 +1,8 @@
 package io.omerta.importer;
 
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.rules.Grace;
 import io.omerta.protocol.v3.statement.BaseDocument;
-import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class Cut {
         BaseDocument base = new BaseDocument(
                 ledger.self().peerId(),
                 takenSeconds,
-                days == 0 ? USUAL_GRACE_DAYS : Math.max(days, Network.GRACE_DAYS_MIN),
+                days == 0 ? USUAL_GRACE_DAYS : Math.max(days, Grace.DAYS_MIN),
                 rows,
                 open);
         try {

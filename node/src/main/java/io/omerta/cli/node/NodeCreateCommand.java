@@ -6,9 +6,8 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.service.GrantFile;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.Grace;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.List;
@@ -45,9 +44,9 @@ final class NodeCreateCommand implements Callable<Integer> {
     @Option(
             names = "--grace",
             paramLabel = "DAYS",
-            defaultValue = "" + MoneyTerms.GRACE_DAYS,
-            description = "How long a provider may be offline before a consumer releases its lock: "
-                    + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX + " (default: ${DEFAULT-VALUE}).")
+            defaultValue = "" + Grace.DAYS,
+            description = "How long a provider may be offline before a consumer releases its lock: " + Grace.DAYS_MIN
+                    + " to " + Grace.DAYS_MAX + " (default: ${DEFAULT-VALUE}).")
     private String graceDays = "";
 
     NodeCreateCommand(Terminal terminal) {

@@ -1,6 +1,7 @@
 package io.omerta.protocol.job;
 
 import io.omerta.protocol.rental.LockFees;
+import io.omerta.protocol.rules.ProtocolRule;
 
 /** Extends the rentals of busy VMs within the spending limit, and knows when a VM has too little time for another task. */
 final class Extensions {
@@ -9,9 +10,6 @@ final class Extensions {
 
     private static final long AGAIN_MILLIS = 20_000;
     private static final long STEP_SECONDS_MIN = 60;
-
-    /** Only a VM's first lock bounds its cost. After a renewal the provider may also take what is paid ahead. */
-    private static final long AHEAD_SECONDS = 60;
 
     private final Board board;
     private final boolean isOn;
@@ -39,10 +37,13 @@ final class Extensions {
         vm.firstAskedMillis = Math.min(vm.firstAskedMillis, board.nowMillis);
         long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
         long wantedSeconds = Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN);
-        long feesMicros = microsPerSecond == 0 ? 0 : LockFees.MICROS + LockFees.ofRenewals(wantedSeconds);
+        long feeMicros = board.settings.rules().get(ProtocolRule.FEE);
+        long feesMicros = microsPerSecond == 0 ? 0 : feeMicros + LockFees.ofRenewals(feeMicros, wantedSeconds);
+        // Only a VM's first lock bounds its cost. After a renewal the provider may also take what is paid ahead.
+        long aheadSeconds = board.settings.rules().seconds(ProtocolRule.AHEAD_MAX);
         long seconds = microsPerSecond == 0
                 ? wantedSeconds
-                : Math.min(wantedSeconds, (board.freeMicros() - feesMicros) / microsPerSecond - AHEAD_SECONDS);
+                : Math.min(wantedSeconds, (board.freeMicros() - feesMicros) / microsPerSecond - aheadSeconds);
         if (!isOn) {
             answered(
                     vm,

@@ -1,5 +1,6 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.rules.RuleSet;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param verifyShare of the tasks that are repeated at another provider, from 0 to 1
  * @param seed selects those tasks; stays the same after a crash, and is secret from providers
  * @param tickMillis the unit of all pauses; {@link #TICK_MILLIS} outside tests
+ * @param rules say what a rental costs besides its time
  */
 public record JobSettings(
         int tasks,
@@ -22,7 +24,8 @@ public record JobSettings(
         double verifyShare,
         long seed,
         long tickMillis,
-        List<Option> options) {
+        List<Option> options,
+        RuleSet rules) {
     public static final long TICK_MILLIS = 500;
     public static final int DEFAULT_TRIES = 3;
 
@@ -49,6 +52,20 @@ public record JobSettings(
             throw new IllegalArgumentException("the share of tasks to verify is from 0 to 1, not " + verifyShare);
         }
         options = List.copyOf(options);
+    }
+
+    /** Under the standard rules. */
+    public JobSettings(
+            int tasks,
+            int vms,
+            int tries,
+            long microsMax,
+            long vmSeconds,
+            double verifyShare,
+            long seed,
+            long tickMillis,
+            List<Option> options) {
+        this(tasks, vms, tries, microsMax, vmSeconds, verifyShare, seed, tickMillis, options, RuleSet.STANDARD);
     }
 
     public boolean has(Option option) {

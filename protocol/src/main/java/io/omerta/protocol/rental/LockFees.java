@@ -1,10 +1,11 @@
 package io.omerta.protocol.rental;
 
-import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.rules.ProtocolRule;
 
 /** What the locks of a paid rental burn. Every spending limit counts it. */
 public final class LockFees {
-    public static final long MICROS = LedgerTerms.STANDARD.feeMicros();
+    /** Of live networks, whose founders cannot choose it. */
+    public static final long MICROS = ProtocolRule.FEE.standard();
 
     /** Every provider lets one lock cover so much. */
     private static final long SESSION_SECONDS_MIN = 3_600;
@@ -18,6 +19,11 @@ public final class LockFees {
 
     /** The most for the time beyond a lock. A session is {@linkplain Renewal#leadMillis renewed} halfway at the earliest. */
     public static long ofRenewals(long seconds) {
-        return MICROS * Math.ceilDiv(Math.max(0, seconds), SESSION_SECONDS_MIN / 2);
+        return ofRenewals(MICROS, seconds);
+    }
+
+    /** The same at another fee. */
+    public static long ofRenewals(long feeMicros, long seconds) {
+        return feeMicros * Math.ceilDiv(Math.max(0, seconds), SESSION_SECONDS_MIN / 2);
     }
 }

@@ -1,9 +1,9 @@
 package io.omerta.protocol.rental;
 
+import io.omerta.protocol.rules.ProtocolRule;
+
 /** What a consumer pays at most if its owner sets no limit. Any member can ask for all that it has, and wait until the others are taken. */
 public final class PriceLimit {
-    private static final int DEARER_MAX = 10;
-    private static final long USUAL_MICROS = 2_000_000;
 
     private PriceLimit() {}
 
@@ -12,16 +12,14 @@ public final class PriceLimit {
         return providers > 1 ? lowestMicros : 0;
     }
 
-    /** For an hour: ten times the cheapest suitable offer, taken or not, and at least 20 cr. */
-    public static long micros(long cheapestMicros) {
-        return DEARER_MAX * Math.max(cheapestMicros, USUAL_MICROS);
-    }
-
     /**
-     * Where prices follow balances, the 20 cr rise with the consumer's own factor. Otherwise a single cheap offer, which anybody can
+     * For an hour: a multiple of the cheapest suitable offer, taken or not, or of the usual price. The latter rises with the consumer's own factor. Otherwise a single cheap offer, which anybody can
      * make, would put all honest ones over the limit after a flood of money.
      */
     public static long micros(long cheapestMicros, BalancePrice own) {
-        return micros(Math.max(cheapestMicros, own.micros(USUAL_MICROS)));
+        long usual = own.rules().get(ProtocolRule.USUAL_PRICE);
+        long basis = Math.max(cheapestMicros, Math.max(usual, own.micros(usual)));
+        long permille = own.rules().get(ProtocolRule.PRICE_LIMIT);
+        return basis / 1_000 * permille + basis % 1_000 * permille / 1_000;
     }
 }

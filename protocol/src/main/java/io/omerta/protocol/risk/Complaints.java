@@ -2,6 +2,8 @@ package io.omerta.protocol.risk;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.risk.ComplaintList.Complaint;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,13 +23,6 @@ import org.jspecify.annotations.Nullable;
  * older list cannot be replayed. Not thread-safe.
  */
 public final class Complaints {
-    /** The most that one complaint weighs. */
-    public static final int COMPLAINT_PERMILLE = 1_000;
-
-    /** The most that all complaints of one member weigh together. This bounds how many providers a liar can harm. */
-    public static final int MEMBER_PERMILLE = 2_000;
-
-    public static final long EXPIRY_SECONDS = 365L * MoneyTerms.DAY;
 
     /** A complaint that is dated further ahead does not count yet. Otherwise it would outlast the member's need to renew it. */
     static final long CLOCK_TOLERANCE_SECONDS = MoneyTerms.DAY;
@@ -39,6 +34,9 @@ public final class Complaints {
         void read(PeerId accuser, Complaint complaint, int weightPermille);
     }
 
+    private final long lifeSeconds;
+    private final int complaintPermille;
+    private final int accuserPermille;
     private final PeerId self;
     private final ComplaintList.Keys keys;
     private final Predicate<PeerId> isListed;
@@ -46,7 +44,10 @@ public final class Complaints {
     private long version;
 
     /** @param isListed whether an identity is on the member list at the time of the call */
-    public Complaints(PeerId self, ComplaintList.Keys keys, Predicate<PeerId> isListed) {
+    public Complaints(RuleSet rules, PeerId self, ComplaintList.Keys keys, Predicate<PeerId> isListed) {
+        this.lifeSeconds = rules.seconds(ProtocolRule.COMPLAINT_LIFE);
+        this.complaintPermille = (int) rules.get(ProtocolRule.COMPLAINT_WEIGHT);
+        this.accuserPermille = (int) rules.get(ProtocolRule.ACCUSER_WEIGHT);
         this.self = self;
         this.keys = keys;
         this.isListed = isListed;
@@ -98,7 +99,7 @@ public final class Complaints {
         return own == null
                 ? List.of()
                 : own.complaints().stream()
-                        .filter(complaint -> nowSeconds - complaint.atSeconds() < EXPIRY_SECONDS)
+                        .filter(complaint -> nowSeconds - complaint.atSeconds() < lifeSeconds)
                         .sorted(Comparator.comparingLong(Complaint::atSeconds))
                         .toList();
     }
@@ -147,7 +148,7 @@ public final class Complaints {
             }
             int weight = accusesSelf || hasFailed.test(accuser)
                     ? 0
-                    : Math.min(COMPLAINT_PERMILLE, MEMBER_PERMILLE / counting);
+                    : Math.min(complaintPermille, accuserPermille / counting);
             for (int i = 0; i < complaints.size(); i++) {
                 if (counts(complaints.get(i), nowSeconds)) {
                     reader.read(accuser, complaints.get(i), weight);
@@ -166,9 +167,9 @@ public final class Complaints {
         return sums;
     }
 
-    private static boolean counts(Complaint complaint, long nowSeconds) {
+    private boolean counts(Complaint complaint, long nowSeconds) {
         long ageSeconds = nowSeconds - complaint.atSeconds();
-        return ageSeconds >= -CLOCK_TOLERANCE_SECONDS && ageSeconds < EXPIRY_SECONDS;
+        return ageSeconds >= -CLOCK_TOLERANCE_SECONDS && ageSeconds < lifeSeconds;
     }
 
     /** All lists, with this node's. A view. */

@@ -1,5 +1,7 @@
 package io.omerta.protocol.risk;
 
+import io.omerta.protocol.rules.ProtocolRule;
+
 /**
  * What speaks against a provider, as one consumer sees it.
  *
@@ -11,7 +13,7 @@ public record Risk(int failuresPermille, boolean isRepeated, int complaintsPermi
     public static final Risk NONE = new Risk(0, false, 0, Caution.NONE);
 
     /**
-     * The weight that moves a provider down by one level. It exceeds {@link Complaints#MEMBER_PERMILLE}, so liars can move down fewer
+     * The weight that moves a provider down by one level. It exceeds the standard {@link ProtocolRule#ACCUSER_WEIGHT}, so liars can move down fewer
      * providers than they are. A higher one would let each failing provider spoil more jobs.
      */
     public static final int LEVEL_PERMILLE = 3_000;

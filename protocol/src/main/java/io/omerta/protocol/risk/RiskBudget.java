@@ -1,5 +1,7 @@
 package io.omerta.protocol.risk;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,19 +15,7 @@ public final class RiskBudget {
     /** What a failure takes from the budget, and adds to its provider's failures. */
     public static final int FAILURE_PERMILLE = 1_000;
 
-    /** A new consumer has this much, and nobody has more. */
-    public static final int FULL_PERMILLE = 2_000;
-
-    /** What a completed session returns to the budget. In the long run, low prices spoil at most one job in 21. */
-    static final int REFUND_PERMILLE = 50;
-
-    /** What a completed session takes from its provider's failures. If one made up for all, failing now and then would be free. */
-    static final int AMENDS_PERMILLE = 250;
-
     static final int FAILURES_MAX = 4;
-
-    /** Failures of one provider within this time are one outage, such as that of all VMs of a job. */
-    static final long OUTAGE_SECONDS = 15 * 60;
 
     /** More than a member list holds. Identities are free, so the least recent are forgotten. */
     static final int PROVIDERS_MAX = 4_096;
@@ -53,8 +43,9 @@ public final class RiskBudget {
         }
 
         /** Failures expire as complaints do, and later if the provider has failed again since. A clock that has been set back cannot prolong them much. */
-        private int failuresPermille(long nowSeconds) {
-            return Math.abs(nowSeconds - failedAtSeconds) < Math.max(1, failuresInARow - 1) * Complaints.EXPIRY_SECONDS
+        private int failuresPermille(RuleSet rules, long nowSeconds) {
+            return Math.abs(nowSeconds - failedAtSeconds)
+                            < Math.max(1, failuresInARow - 1) * rules.seconds(ProtocolRule.COMPLAINT_LIFE)
                     ? failuresPermille
                     : 0;
         }
@@ -63,15 +54,20 @@ public final class RiskBudget {
     /** The least recent first. */
     private final Map<PeerId, Experience> providers = new LinkedHashMap<>();
 
+    private final RuleSet rules;
+    private final int fullPermille;
     private int leftPermille;
 
-    public RiskBudget() {
-        this.leftPermille = FULL_PERMILLE;
+    /** A full one. */
+    public RiskBudget(RuleSet rules) {
+        this(rules, Integer.MAX_VALUE, Map.of());
     }
 
     /** Continues from stored values of {@link #leftPermille} and {@link #providers}. */
-    public RiskBudget(int leftPermille, Map<PeerId, Experience> providers) {
-        this.leftPermille = Math.max(0, Math.min(FULL_PERMILLE, leftPermille));
+    public RiskBudget(RuleSet rules, int leftPermille, Map<PeerId, Experience> providers) {
+        this.rules = rules;
+        this.fullPermille = (int) rules.get(ProtocolRule.RISK_BUDGET);
+        this.leftPermille = Math.max(0, Math.min(fullPermille, leftPermille));
         providers.forEach(this::put);
     }
 
@@ -82,8 +78,9 @@ public final class RiskBudget {
      */
     public boolean failed(PeerId provider, long nowSeconds) {
         Experience before = of(provider);
-        int failures = before.failuresPermille(nowSeconds);
-        if (before.failuresInARow > 0 && Math.abs(nowSeconds - before.failedAtSeconds) < OUTAGE_SECONDS) {
+        int failures = before.failuresPermille(rules, nowSeconds);
+        if (before.failuresInARow > 0
+                && Math.abs(nowSeconds - before.failedAtSeconds) < rules.seconds(ProtocolRule.OUTAGE_SPAN)) {
             return false;
         }
         if (before.failuresInARow == 0 && providers.containsKey(provider)) {
@@ -109,15 +106,16 @@ public final class RiskBudget {
      */
     public boolean completed(PeerId provider, long nowSeconds) {
         Experience before = of(provider);
-        int failures = Math.max(0, before.failuresPermille(nowSeconds) - AMENDS_PERMILLE);
-        leftPermille = Math.min(FULL_PERMILLE, leftPermille + REFUND_PERMILLE);
+        int failures =
+                Math.max(0, before.failuresPermille(rules, nowSeconds) - (int) rules.get(ProtocolRule.RISK_AMENDS));
+        leftPermille = Math.min(fullPermille, leftPermille + (int) rules.get(ProtocolRule.RISK_REFUND));
         put(provider, new Experience(failures, 0, before.failedAtSeconds, true));
         return failures == 0;
     }
 
     /** Whether a member has failures that still count. Its complaints are then not believed. */
     public boolean hasFailed(PeerId member, long nowSeconds) {
-        return of(member).failuresPermille(nowSeconds) > 0;
+        return of(member).failuresPermille(rules, nowSeconds) > 0;
     }
 
     /** Whether it cannot pay for another failure. */
@@ -128,7 +126,7 @@ public final class RiskBudget {
     /** @param complaintsPermille from {@link Complaints#weightsPermille} */
     public Risk risk(PeerId provider, int complaintsPermille, long nowSeconds) {
         Experience known = of(provider);
-        int failures = known.failuresPermille(nowSeconds);
+        int failures = known.failuresPermille(rules, nowSeconds);
         return new Risk(
                 failures,
                 failures > 0 && known.failuresInARow > 1,

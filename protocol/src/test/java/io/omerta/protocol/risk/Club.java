@@ -2,6 +2,7 @@ package io.omerta.protocol.risk;
 
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -31,7 +32,7 @@ final class Club {
     }
 
     Complaints book(int member) {
-        return new Complaints(id(member), keys(member, 0), peer -> !unlisted.contains(peer));
+        return new Complaints(RuleSet.STANDARD, id(member), keys(member, 0), peer -> !unlisted.contains(peer));
     }
 
     ComplaintList accusation(int accuser, long atSeconds, int... providers) {

@@ -10,6 +10,7 @@ import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,7 @@ class RiskBudgetTest {
     private static final int LARGE = Ranking.LARGE_MARKET_OFFERS_MIN;
 
     private final Club club = new Club();
-    private final RiskBudget budget = new RiskBudget();
+    private final RiskBudget budget = new RiskBudget(RuleSet.STANDARD);
     private final Random random = new Random(1);
     private final int[] complaints = new int[LARGE];
     private IntUnaryOperator micros = provider -> 100 + provider;

@@ -14,6 +14,8 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.Founding;
 import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -45,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * last is the steward and only witness. After every event the invariants of every session are evaluated over the honest peers.
  */
 final class MoneyHarness {
+    private static final int FORGIVEN_PERCENT = (int) RuleSet.STANDARD.shareOf(ProtocolRule.FORGIVEN_SHARE, 100);
     static final int CONSUMER = 0;
     static final int PROVIDER = 1;
     static final int FIRST_OTHER = 2;
@@ -97,7 +100,7 @@ final class MoneyHarness {
 
     /**
      * @param isKnown whether the consumer is on the member list, and everybody trusts everybody from the start
-     * @param forgivenPercent see {@link LedgerSetup}
+     * @param forgivenPercent see {@link ProtocolRule#FORGIVEN_SHARE}
      */
     MoneyHarness(long seed, int count, boolean isKnown, int forgivenPercent, List<TransactionSpec> transactions) {
         this.network = new SimulatedNetwork(seed, START_MILLIS * NANOS_PER_MILLI);
@@ -110,7 +113,9 @@ final class MoneyHarness {
         if (isKnown) {
             ids.forEach(id -> introduced.put(id, 20 * CREDIT));
         }
-        MoneyTerms locks = MoneyTerms.ofGrace(GRACE_SECONDS);
+        MoneyTerms locks = MoneyTerms.of(RuleSet.STANDARD
+                .with(ProtocolRule.GRACE, 1_000L * GRACE_SECONDS)
+                .with(ProtocolRule.FORGIVEN_SHARE, 10_000L * forgivenPercent));
         Reader reader =
                 new Reader(new Network(Hash.ofWords(1, 2, 3, 4), locks, LedgerTerms.STANDARD), hasher, keys.verifier());
         NodeIdentity steward = identities.get(count - 1);
@@ -123,9 +128,11 @@ final class MoneyHarness {
         for (int i = 0; i < count; i++) {
             addresses.put(ids.get(i), i);
             peers.add(new MoneyPeer(
-                    this, i, identities.get(i), founding.newStore(), store -> LedgerSetup.of(founding, store, RATE)
-                            .withIntroduced(introduced)
-                            .withForgivenPercent(forgivenPercent)));
+                    this,
+                    i,
+                    identities.get(i),
+                    founding.newStore(),
+                    store -> LedgerSetup.of(founding, store, RATE).withIntroduced(introduced)));
         }
         peers.forEach(peer -> peer.start(transactions));
         peers.forEach(MoneyPeer::meetAll);
@@ -137,12 +144,12 @@ final class MoneyHarness {
     }
 
     static MoneyHarness ofAcquaintances(long seed, int count, List<TransactionSpec> transactions) {
-        return new MoneyHarness(seed, count, true, LedgerSetup.FORGIVEN_PERCENT, transactions);
+        return new MoneyHarness(seed, count, true, FORGIVEN_PERCENT, transactions);
     }
 
     /** The consumer is no member, and nobody has dealt with anybody. */
     static MoneyHarness ofStrangers(long seed) {
-        return new MoneyHarness(seed, PEERS, false, LedgerSetup.FORGIVEN_PERCENT, SHIPPED);
+        return new MoneyHarness(seed, PEERS, false, FORGIVEN_PERCENT, SHIPPED);
     }
 
     /** The id of the transaction with a number, such as {@code 02@3} for {@code 02}. */

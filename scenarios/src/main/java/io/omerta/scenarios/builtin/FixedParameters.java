@@ -8,7 +8,7 @@ import io.omerta.sim.record.WarningId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Parameters that restate a rule of the books of money. Those are a program, and do not read the protocol files. */
+/** Parameters that restate the format of locks and receipts. Ledgers do not read that from the protocol files. */
 final class FixedParameters {
     /**
      * @param value milliseconds, or a count
@@ -41,8 +41,7 @@ final class FixedParameters {
             Fixed.seconds("HOUR", 3_600, false),
             Fixed.count("CABAL", 5, false),
             Fixed.count("METERS_SIGN", 3, true),
-            Fixed.seconds("SESSION_MAX", 86_400, true),
-            Fixed.seconds("AHEAD_MAX", 60, true));
+            Fixed.seconds("SESSION_MAX", 86_400, true));
 
     private FixedParameters() {}
 

@@ -9,7 +9,7 @@ interface RuleKeys extends Attacker {
     /** A protocol with other parameters is another protocol: they go, or stay as they are. */
     @Override
     default List<String> parameterKeys() {
-        return List.of("workload.parameters", "workload.changes");
+        return List.of("rules", "workload.parameters", "workload.changes");
     }
 
     /** Rules of the protocol with another text, and rules of money that are taken out. */

@@ -1,21 +1,48 @@
 package io.omerta.scenarios.builtin;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.Ruled;
 import io.omerta.scenarios.load.ScenarioRules;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.scenarios.load.challenge.ChallengeSchema;
+import io.omerta.scenarios.load.session.RulesSchema;
 import io.omerta.sim.agents.node.AgentsSpec;
+import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFile;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What Omerta's workloads add to the scenario language. */
 public final class SessionRules implements ScenarioRules {
 
     @Override
+    public List<Key<?>> keys() {
+        return List.of(RulesSchema.RULES);
+    }
+
+    @Override
+    public List<List<String>> synonyms() {
+        return Stream.of(ProtocolRule.values())
+                .map(RulesSchema::paths)
+                .filter(paths -> paths.size() > 1)
+                .toList();
+    }
+
+    @Override
     public void check(Fields fields) {
         WorkloadSpec workload = fields.find(ScenarioSchema.WORKLOAD);
+        EconomicStudy study = fields.find(ScenarioSchema.ECONOMY);
+        if (workload != null) {
+            RulesSchema.check(
+                    fields, workload instanceof Ruled ruled ? ruled : null, "the workload \"" + workload.type() + "\"");
+        } else if (study != null) {
+            RulesSchema.check(
+                    fields, study instanceof Ruled ruled ? ruled : null, "the economy \"" + study.type() + "\"");
+        }
         AgentsSpec agents = fields.find(ScenarioSchema.AGENTS);
         if (workload == null) {
             return;

@@ -191,7 +191,7 @@ public final class ScenarioDraft implements ScenarioValues {
         });
         YamlNode changed = root;
         for (Change change : Change.outerFirst(changes)) {
-            changed = change.apply(changed, problems);
+            changed = Synonyms.apply(change, changed, problems);
         }
         Refusal.ofAny(problems);
         return new ScenarioDraft(folder, changed);

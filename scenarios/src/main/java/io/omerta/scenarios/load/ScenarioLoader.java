@@ -145,7 +145,7 @@ public final class ScenarioLoader {
             Change override = Change.ofArgument(argument, problems);
             if (override != null) {
                 changes.add(override);
-                tree = override.apply(override.adds() ? withDefault(tree, override) : tree, problems);
+                tree = Synonyms.apply(override, override.adds() ? withDefault(tree, override) : tree, problems);
             }
         }
         extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
@@ -240,9 +240,11 @@ public final class ScenarioLoader {
         points(asked.points(sensitivity.corners(), draft.span()), tree, lost::inPoint);
         List<InputFile> own = List.copyOf(inputs);
         return new Sweep(
-                List.of(), sensitivity, draft.metrics(), new PointsOnDemand(drafts.size(), point -> new ScenarioLoader(
-                                folder, true)
-                        .point(drafts.get(point), tree, own)));
+                List.of(),
+                sensitivity,
+                draft.metrics(),
+                new PointsOnDemand(
+                        drafts.size(), point -> new ScenarioLoader(folder, true).point(drafts.get(point), tree, own)));
     }
 
     private Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
@@ -280,11 +282,12 @@ public final class ScenarioLoader {
             names.incomplete(Names.Kind.VARIANT);
         }
         names.checkReferences();
+        Synonyms.check(tree, found);
         if (found.count() > 0 || bound == null) {
             return null;
         }
         notes.add(bound.value().reading().notes());
-        return SchemaVersion.present(bound);
+        return SchemaVersion.present(Synonyms.once(tree, bound));
     }
 
     private static Span pluginsOf(YamlNode tree) {
@@ -317,7 +320,7 @@ public final class ScenarioLoader {
         }
         YamlNode changed = tree;
         for (Change change : Change.outerFirst(all)) {
-            changed = change.apply(changed, found);
+            changed = Synonyms.apply(change, changed, found);
             changes.put(change.key(), change.yaml());
         }
         shown.accept(changed);

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFile;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -11,6 +12,12 @@ public interface ScenarioRules {
     List<ScenarioRules> ALL = ServiceLoader.load(ScenarioRules.class, ScenarioRules.class.getClassLoader()).stream()
             .map(ServiceLoader.Provider::get)
             .toList();
+
+    /** Top-level keys of its own. They are read before the workload and the economy, which can ask what they {@link io.omerta.sim.schema.Names#share share}. */
+    List<Key<?>> keys();
+
+    /** Groups of dotted keys that set the same value, each with a key below one of {@link #keys} first. */
+    List<List<String>> synonyms();
 
     /** Adds the problems that concern several top-level keys. */
     void check(Fields scenario);

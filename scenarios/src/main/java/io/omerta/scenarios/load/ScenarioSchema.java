@@ -46,6 +46,7 @@ import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import io.omerta.sim.study.ChartKinds;
 import io.omerta.sim.study.ChartRecipe;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,7 @@ public final class ScenarioSchema {
             "network", NetworkSchema.ROOT, "required without an economy", "The nodes and how messages travel.");
     public static final Key<WorkloadSpec> WORKLOAD =
             Key.optional("workload", WorkloadKinds.UNION, "required without an economy", "What the nodes do.");
-    private static final Key<EconomicStudy> ECONOMY = Key.optional(
+    public static final Key<EconomicStudy> ECONOMY = Key.optional(
             "economy",
             StudyKinds.UNION,
             "a network scenario",
@@ -220,7 +221,7 @@ public final class ScenarioSchema {
 
     public static final ObjectSchema<Fields> ROOT = ObjectSchema.of(
                     "a scenario",
-                    List.of(
+                    withBuiltInKeys(
                             SchemaVersion.KEY,
                             NAME,
                             TITLE,
@@ -261,6 +262,12 @@ public final class ScenarioSchema {
             .checking(ScenarioSchema::checkVariants);
 
     private ScenarioSchema() {}
+
+    private static List<Key<?>> withBuiltInKeys(Key<?>... general) {
+        List<Key<?>> keys = new ArrayList<>(List.of(general));
+        ScenarioRules.ALL.forEach(rules -> keys.addAll(keys.indexOf(NETWORK), rules.keys()));
+        return keys;
+    }
 
     private static VariantDraft variant(Fields fields) {
         return new VariantDraft(fields.get(VARIANT_NAME), fields.span(VARIANT_NAME), fields.get(SET));

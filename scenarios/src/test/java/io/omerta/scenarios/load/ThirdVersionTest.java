@@ -3,6 +3,8 @@ package io.omerta.scenarios.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.VirtualTime;
@@ -16,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loading scenarios of {@code schema_version: 3}. */
 final class ThirdVersionTest {
-    private static final String SESSIONS =
-            """
+    private static final String SESSIONS = """
             schema_version: 3
             duration: 1 h
             network: {preset: omerta, nodes: 20}
@@ -47,7 +48,7 @@ final class ThirdVersionTest {
                         "node_4",
                         new NodeSelector.Ids(List.of("node_5")),
                         new NodeSelector.Count(2),
-                        5 * VirtualTime.HOUR,
+                        RuleSet.STANDARD.with(ProtocolRule.MEMBER_TRUST, 5 * 3_600_000),
                         List.of(Rule.TOP_UP),
                         List.of(new LedgerSpec.Backup(new NodeSelector.All(), VirtualTime.MINUTE))),
                 sessions(scenario).ledger());
@@ -55,10 +56,7 @@ final class ThirdVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     metered.with_witnesses=all         | unknown key "with_witnesses"                       | it was removed
                     metered.witnesses_known_for=1 h    | unknown key "witnesses_known_for"                  | it was removed
                     metered.companions=0               | unknown key "companions"                           | it was removed

@@ -1,6 +1,6 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.Grace;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ final class HonestHistory {
             return 0;
         }
         // The longest partition heals three hours before the first deadline.
-        int latest = MoneyTerms.GRACE_DAYS * DAY + 10 * HOUR;
+        int latest = Grace.DAYS * DAY + 10 * HOUR;
         int from = firstMinute + 10 + draws.nextInt(lastMinute - firstMinute - 10);
         int until = draws.nextBernoulli(0.3) ? latest : latest - draws.nextInt(latest - from);
         faults.add("{type: partition, at: " + at(from) + " min, duration: " + (until - from) + " min, groups: [{count: "

@@ -59,10 +59,21 @@ public final class Names {
     private final Set<Kind> complete = EnumSet.noneOf(Kind.class);
     private final List<Reference> references = new ArrayList<>();
     private final Problems problems;
+    private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
     private int numberedNodes = -1;
 
     public Names(Problems problems) {
         this.problems = problems;
+    }
+
+    /** Hands a value to the keys that are read after this one. */
+    public <T> void share(Class<T> type, T value) {
+        shared.put(type, value);
+    }
+
+    /** What an earlier key has {@linkplain #share shared}. */
+    public <T> T shared(Class<T> type, T ifNone) {
+        return type.cast(shared.getOrDefault(type, ifNone));
     }
 
     /** Defines a name; a second definition is a problem. */

@@ -2,6 +2,9 @@ package io.omerta.node.config;
 
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.language.source.Spelling;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleChanges;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The values of all keys, given or not. Immutable. */
 public final class NodeConfig {
@@ -32,8 +36,14 @@ public final class NodeConfig {
     private final Map<ConfigKey<?>, Object> values;
     private final Set<ConfigKey<?>> givenKeys;
     private final List<String> removedKeys;
+    private final RuleChanges ownRules;
 
-    private NodeConfig(Map<ConfigKey<?>, Object> values, Set<ConfigKey<?>> givenKeys, List<String> removedKeys) {
+    private NodeConfig(
+            Map<ConfigKey<?>, Object> values,
+            Set<ConfigKey<?>> givenKeys,
+            List<String> removedKeys,
+            RuleChanges ownRules) {
+        this.ownRules = ownRules;
         this.values = values;
         this.givenKeys = givenKeys;
         this.removedKeys = removedKeys;
@@ -70,6 +80,7 @@ public final class NodeConfig {
                 .filter(key -> given.containsKey(key.path()))
                 .collect(Collectors.toSet());
         List<String> problems = new ArrayList<>();
+        RuleChanges ownRules = OwnRules.take(file, given, problems);
         for (ConfigKey<?> key : ConfigKey.all()) {
             YamlValues.Given value = given.remove(key.path());
             try {
@@ -86,11 +97,12 @@ public final class NodeConfig {
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(String.join("\n", problems));
         }
-        return new NodeConfig(values, givenKeys, removedKeys);
+        return new NodeConfig(values, givenKeys, removedKeys, ownRules);
     }
 
     private static String unknown(String file, String path, YamlValues.Given value) {
-        List<String> paths = ConfigKey.all().stream().map(ConfigKey::path).toList();
+        List<String> paths = Stream.concat(ConfigKey.all().stream().map(ConfigKey::path), OwnRules.paths())
+                .toList();
         if (value.text().isEmpty() && paths.stream().anyMatch(known -> known.startsWith(path + "."))) {
             return YamlValues.place(file, value.line(), value.column()) + "the section " + path
                     + " has no keys; indent one below it, or put a # before this line";
@@ -103,6 +115,11 @@ public final class NodeConfig {
     @SuppressWarnings("unchecked") // each value was read by its key
     public <T> T get(ConfigKey<T> key) {
         return (T) Objects.requireNonNull(values.get(key));
+    }
+
+    /** The rules of this node, as far as its owner chooses them. The others are the standard ones, and not the network's. */
+    public RuleSet rules() {
+        return OwnRules.of(this, ownRules);
     }
 
     /** Whether somebody has said what a key's value is, be it the initial one. */
@@ -121,7 +138,7 @@ public final class NodeConfig {
         other.put(key, value);
         Set<ConfigKey<?>> keys = new HashSet<>(givenKeys);
         keys.add(key);
-        return new NodeConfig(other, keys, removedKeys);
+        return new NodeConfig(other, keys, removedKeys, ownRules);
     }
 
     /** This configuration with the values of another one for the keys that a running node can take. */
@@ -133,14 +150,22 @@ public final class NodeConfig {
                 values.keySet().stream()
                         .filter(key -> (key.reloadable() ? other : this).isGiven(key))
                         .collect(Collectors.toSet()),
-                other.removedKeys);
+                other.removedKeys,
+                ownRules);
     }
 
     /** The keys whose values differ, and which a running node cannot take. */
     public List<String> needingRestart(NodeConfig other) {
-        return values.keySet().stream()
-                .filter(key -> !key.reloadable() && !Objects.equals(values.get(key), other.values.get(key)))
-                .map(ConfigKey::path)
+        return Stream.concat(
+                        values.keySet().stream()
+                                .filter(key ->
+                                        !key.reloadable() && !Objects.equals(values.get(key), other.values.get(key)))
+                                .map(ConfigKey::path),
+                        Stream.of(ProtocolRule.values())
+                                .filter(rule -> !Objects.equals(
+                                        ownRules.values().get(rule),
+                                        other.ownRules.values().get(rule)))
+                                .map(OwnRules::path))
                 .toList();
     }
 

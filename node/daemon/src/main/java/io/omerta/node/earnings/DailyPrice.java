@@ -8,7 +8,10 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -37,19 +40,23 @@ public final class DailyPrice {
 
     private record State(BalancePrice price, Reading reading) {}
 
-    private static final State START = new State(BalancePrice.START, new Reading(NEVER, 0, 1));
+    private final RuleSet rules;
+    private final State start;
 
     private final Path file;
-    private volatile State state = START;
+    private volatile State state;
 
     /** @param warn is told if the file is damaged */
-    public DailyPrice(Path file, Consumer<String> warn) {
+    public DailyPrice(RuleSet rules, Path file, Consumer<String> warn) {
+        this.rules = rules;
+        this.start = new State(BalancePrice.START.under(rules), new Reading(NEVER, 0, 1));
+        this.state = start;
         this.file = file;
         try {
             if (Files.exists(file)) {
                 JsonNode json = JSON.readTree(file.toFile());
                 state = new State(
-                        new BalancePrice(json.path("factor").asDouble()),
+                        new BalancePrice(json.path("factor").asDouble(), rules),
                         new Reading(
                                 json.path("day").asLong(),
                                 json.path("holding_micros").asLong(),
@@ -62,6 +69,11 @@ public final class DailyPrice {
 
     public BalancePrice price() {
         return state.price();
+    }
+
+    /** The configured price, under this node's rules. */
+    public BalancePrice start() {
+        return start.price();
     }
 
     public boolean isDue(PeerLedger ledger) {
@@ -96,15 +108,15 @@ public final class DailyPrice {
     /** A grant that was too small for a day must not leave prices high for months. */
     private BalancePrice rescaled(long grantMicros) {
         double factor = price().factor();
-        return new BalancePrice(Math.min(
-                factor, Math.max(1, factor * ((double) state.reading().grantMicros() / grantMicros))));
+        return new BalancePrice(
+                Math.min(factor, Math.max(1, factor * ((double) state.reading().grantMicros() / grantMicros))), rules);
     }
 
     /** The factor starts at 1 again. */
     public synchronized void reset() throws IOException {
-        if (!state.equals(START)) {
+        if (!state.equals(start)) {
             Files.deleteIfExists(file);
-            state = START;
+            state = start;
         }
     }
 
@@ -123,10 +135,14 @@ public final class DailyPrice {
                         Amount.text(read.holdingMicros()),
                         LocalDate.ofEpochDay(read.day()),
                         Amount.text(read.grantMicros()))
-                + (factor <= BalancePrice.FACTOR_MIN
+                + (factor <= now.price().floor()
                         ? "; the price falls no further"
                         : factor > (double) read.holdingMicros() / read.grantMicros()
-                                ? "; the price falls by at most 3 % a day"
+                                ? "; the price falls by at most "
+                                        + BigDecimal.valueOf(rules.get(ProtocolRule.PRICE_FALL), 4)
+                                                .stripTrailingZeros()
+                                                .toPlainString()
+                                        + " % a day"
                                 : "");
     }
 }

@@ -1,20 +1,19 @@
 package io.omerta.node.peer;
 
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.rules.Grace;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** How long a provider may be offline after a lock's end before its consumer releases the lock. Part of a network's terms. */
 public record GracePeriod(int days) {
     /** What a new network gets. */
-    public static final GracePeriod DEFAULT = new GracePeriod(MoneyTerms.GRACE_DAYS);
+    public static final GracePeriod DEFAULT = new GracePeriod(Grace.DAYS);
 
     private static final Pattern DAYS = Pattern.compile("([0-9]{1,2}) ?(?:d|days?)?");
 
     /** @throws IllegalArgumentException if it is out of range */
     public GracePeriod {
-        if (days < Network.GRACE_DAYS_MIN || days > MoneyTerms.GRACE_DAYS_MAX) {
+        if (days < Grace.DAYS_MIN || days > Grace.DAYS_MAX) {
             throw outOfRange(Integer.toString(days));
         }
     }
@@ -33,9 +32,8 @@ public record GracePeriod(int days) {
     }
 
     private static IllegalArgumentException outOfRange(String given) {
-        return new IllegalArgumentException(
-                "a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
-                        + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + given + "\"");
+        return new IllegalArgumentException("a grace period is " + Grace.DAYS_MIN + " to " + Grace.DAYS_MAX
+                + " whole days, usually " + Grace.DAYS + ", but was \"" + given + "\"");
     }
 
     /** For people. */

@@ -23,6 +23,7 @@ import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
@@ -51,7 +52,7 @@ public final class LivePeer implements AutoCloseable {
      * @param chain with which it began; the rest of its chain is in its journal
      * @param believedMicros whom it trusts when it first has a ledger, and for how much
      * @param rateMicros what an hour of its machines costs
-     * @param forgivenPercent see {@link LedgerSetup}
+     * @param ownRules of which only the local ones count
      * @param memberMicros for how much it trusts a listed member
      */
     public record Self(
@@ -61,7 +62,7 @@ public final class LivePeer implements AutoCloseable {
             SessionLimits limits,
             SortedMap<PeerId, Long> believedMicros,
             long rateMicros,
-            int forgivenPercent,
+            RuleSet ownRules,
             long memberMicros) {
         /** With the default choices. */
         public Self(
@@ -78,8 +79,8 @@ public final class LivePeer implements AutoCloseable {
                     limits,
                     believedMicros,
                     rateMicros,
-                    LedgerSetup.FORGIVEN_PERCENT,
-                    TrustLimits.ofAdmission(rateMicros));
+                    RuleSet.STANDARD,
+                    TrustLimits.ofAdmission(RuleSet.STANDARD, rateMicros));
         }
 
         public Self {
@@ -125,10 +126,9 @@ public final class LivePeer implements AutoCloseable {
         }
 
         public LedgerSetup ledgerOn(Store store) {
-            Reader reader = new Reader(terms.network(), identity.hasher(), identity.verifier());
+            Reader reader = new Reader(terms.networkWith(ownRules), identity.hasher(), identity.verifier());
             return LedgerSetup.of(reader, store, terms.founder(), rateMicros)
                     .withIntroduced(believedMicros)
-                    .withForgivenPercent(forgivenPercent)
                     .withMemberTrustMicros(memberMicros);
         }
 

@@ -6,7 +6,9 @@ import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.transaction.TransactionRules;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.Network;
@@ -48,6 +50,10 @@ public record NetworkTerms(
     public NetworkTerms {
         parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
         transactions = List.copyOf(transactions);
+        network = new Network(
+                network.id(),
+                network.locks().with(TransactionRules.of(network.locks().rules(), transactions)),
+                network.ledger());
     }
 
     /**
@@ -109,6 +115,12 @@ public record NetworkTerms(
 
     public boolean wasCreatedBy(Appointment appointment) {
         return network.id().equals(idOf(appointment));
+    }
+
+    /** The network as a node sees it whose owner has chosen some rules. Those on which members must agree stay the network's. */
+    public Network networkWith(RuleSet own) {
+        return new Network(
+                network.id(), network.locks().with(network.locks().rules().withLocal(own)), network.ledger());
     }
 
     public GracePeriod grace() {

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Map;
 import java.util.SortedMap;
@@ -12,13 +13,14 @@ final class Introductions {
     private Introductions() {}
 
     /** Inviters that are given without a full key are not trusted. */
-    static SortedMap<PeerId, Long> of(PeerId self, NetworkTerms terms, NodeFolder folder) {
+    static SortedMap<PeerId, Long> of(RuleSet rules, PeerId self, NetworkTerms terms, NodeFolder folder) {
         SortedMap<PeerId, Long> carried = terms.network().baseId().isPresent()
                 ? new MigrationFiles(folder).carried().trustMicros()
                 : new TreeMap<>();
         return !carried.isEmpty()
                 ? carried
                 : Anchors.introductions(
+                        rules,
                         self,
                         Map.of(),
                         folder.introduced().stream()

@@ -57,7 +57,7 @@ final class NodeMarket {
         this.root = folder.root();
         this.joinedGrantMicros =
                 Math.max(new GrantFile(folder).micros(), folder.networkTerms().grantMicros());
-        this.daily = new DailyPrice(folder.root().resolve("price"), log::warn);
+        this.daily = new DailyPrice(config.get().rules(), folder.root().resolve("price"), log::warn);
     }
 
     /** Empty for fixed prices. */
@@ -76,7 +76,7 @@ final class NodeMarket {
                                 ? ProviderOrder.ADMITTED_FIRST
                                 : ProviderOrder.CHEAPEST,
                 provider -> Objects.equals(provider, self) || members.isAdmitted(provider),
-                scale().orElse(BalancePrice.START),
+                scale().orElse(daily.start()),
                 known);
     }
 
@@ -85,6 +85,7 @@ final class NodeMarket {
         self = identity.peerId();
         if (!peer.terms().awaitsBase()) {
             risks = new ProviderRisks(
+                    config.get().rules(),
                     root,
                     identity.peerId(),
                     ComplaintList.Keys.of(identity, peer.terms().network().id()),

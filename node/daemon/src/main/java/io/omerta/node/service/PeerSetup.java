@@ -9,9 +9,8 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.store.ChainArchive;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionLimits;
+import io.omerta.protocol.v3.node.TrustLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,19 +28,16 @@ final class PeerSetup {
                 folder.chainOf(inProtocol).withArchive(new ChainArchive(folder.root(), identity.peerId())),
                 terms,
                 SessionLimits.OF_NODE,
-                Introductions.of(identity.peerId(), terms, folder),
+                Introductions.of(config.rules(), identity.peerId(), terms, folder),
                 config.get(ConfigKey.MACHINES_PRICE),
-                config.get(ConfigKey.FORGIVEN_PERCENT),
+                config.rules(),
                 memberMicros(config));
     }
 
     /** What a listed member is trusted for. */
     static long memberMicros(NodeConfig config) {
         OfferTerms offered = RentingSettings.offered(config);
-        return Price.ofSeconds(
-                config.get(ConfigKey.MACHINES_MEMBER_TRUST) / 1_000,
-                offered.price().microsFor(offered.size()),
-                MoneyTerms.AMOUNT_MAX);
+        return TrustLimits.ofAdmission(config.rules(), offered.price().microsFor(offered.size()));
     }
 
     /** Starts a recording, and keeps the one before. */

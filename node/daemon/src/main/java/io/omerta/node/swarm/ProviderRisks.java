@@ -7,6 +7,7 @@ import io.omerta.protocol.risk.ComplaintMessage;
 import io.omerta.protocol.risk.Complaints;
 import io.omerta.protocol.risk.Risk;
 import io.omerta.protocol.risk.RiskBudget;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,13 +50,18 @@ public final class ProviderRisks {
 
     /** @param warn is told if a file cannot be read or written; renting goes on without it */
     public ProviderRisks(
-            Path folder, PeerId self, ComplaintList.Keys keys, LongSupplier nowMillis, Consumer<String> warn) {
+            RuleSet rules,
+            Path folder,
+            PeerId self,
+            ComplaintList.Keys keys,
+            LongSupplier nowMillis,
+            Consumer<String> warn) {
         this.self = self;
         this.nowMillis = nowMillis;
         this.absences = new Absences(nowMillis.getAsLong());
         this.files = new RiskFiles(folder, warn);
-        this.budget = files.readBudget();
-        this.complaints = new Complaints(self, keys, peer -> members.isListed(peer));
+        this.budget = files.readBudget(rules);
+        this.complaints = new Complaints(rules, self, keys, peer -> members.isListed(peer));
         files.readComplaints(complaints::restore);
         this.savedVersion = complaints.version();
         this.exchange =

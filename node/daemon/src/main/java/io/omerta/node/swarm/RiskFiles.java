@@ -8,6 +8,7 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.risk.RiskBudget;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,9 +42,9 @@ final class RiskFiles {
         this.warn = warn;
     }
 
-    RiskBudget readBudget() {
+    RiskBudget readBudget(RuleSet rules) {
         if (!Files.exists(budgetFile)) {
-            return new RiskBudget();
+            return new RiskBudget(rules);
         }
         String why;
         try {
@@ -66,14 +67,14 @@ final class RiskFiles {
                                             .asLong(),
                                     field(each, "proven", "true or false", JsonNode::isBoolean)
                                             .asBoolean())));
-            return new RiskBudget(integer(json, "left_permille"), providers);
+            return new RiskBudget(rules, integer(json, "left_permille"), providers);
         } catch (IOException e) {
             why = FileTrouble.reason(e);
         } catch (IllegalArgumentException e) {
             why = String.valueOf(e.getMessage());
         }
         warn.accept(budgetFile + " cannot be read, so the node starts with a full budget for risk: " + why);
-        return new RiskBudget();
+        return new RiskBudget(rules);
     }
 
     private static int integer(JsonNode json, String name) {
@@ -119,12 +120,13 @@ final class RiskFiles {
     boolean write(RiskBudget budget) {
         ObjectNode json = JSON.createObjectNode().put("version", VERSION).put("left_permille", budget.leftPermille());
         ObjectNode providers = json.putObject("providers");
-        budget.providers().forEach((provider, each) -> providers
-                .putObject(provider.toHex())
-                .put("failures_permille", each.failuresPermille())
-                .put("failures_in_a_row", each.failuresInARow())
-                .put("failed_at_seconds", each.failedAtSeconds())
-                .put("proven", each.isProven()));
+        budget.providers()
+                .forEach((provider, each) -> providers
+                        .putObject(provider.toHex())
+                        .put("failures_permille", each.failuresPermille())
+                        .put("failures_in_a_row", each.failuresInARow())
+                        .put("failed_at_seconds", each.failedAtSeconds())
+                        .put("proven", each.isProven()));
         return write(budgetFile, json.toPrettyString());
     }
 

@@ -20,7 +20,7 @@ import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionLimits;
@@ -104,7 +104,7 @@ public final class SessionLoad {
         List<Signer> signers = identities.stream().<Signer>map(Identity::signer).toList();
         FoundedChains founding = FoundedChains.of(signers, Map.of("REQUESTS", new Value.Int(10_000)));
         TreeMap<PeerId, Long> believed = new TreeMap<>();
-        signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
+        signers.forEach(signer -> believed.put(signer.peerId(), ProtocolRule.INTRODUCED_TRUST.standard()));
         for (int node = 0; node < NODES; node++) {
             LivePeer.Self self = new LivePeer.Self(
                     ProtocolIdentities.of(signers.get(node)),

@@ -16,7 +16,7 @@ import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
@@ -56,7 +56,7 @@ public final class TestNetwork implements AutoCloseable {
         }
         founding = FoundedChains.of(signers, parameters);
         TreeMap<PeerId, Long> believed = new TreeMap<>();
-        signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
+        signers.forEach(signer -> believed.put(signer.peerId(), ProtocolRule.INTRODUCED_TRUST.standard()));
         for (int i = 0; i < NODES; i++) {
             selves.add(new LivePeer.Self(
                     identity(signers.get(i)),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.rules.RuleSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class DailyPriceTest {
 
     /** Each call is a restart. */
     private long price(long day, long holding) throws IOException {
-        DailyPrice daily = new DailyPrice(folder.resolve("price"), warnings::add);
+        DailyPrice daily = new DailyPrice(RuleSet.STANDARD, folder.resolve("price"), warnings::add);
         daily.update(new DailyPrice.Reading(day, holding, 160));
         return daily.price().micros(10_000);
     }
@@ -57,7 +58,8 @@ class DailyPriceTest {
 
     @Test
     void aMistypedGrantLeavesNoHighPriceBehind() throws IOException {
-        new DailyPrice(folder.resolve("price"), warnings::add).update(new DailyPrice.Reading(1, 320, 2));
+        new DailyPrice(RuleSet.STANDARD, folder.resolve("price"), warnings::add)
+                .update(new DailyPrice.Reading(1, 320, 2));
 
         assertEquals(20_000, price(2, 320));
     }

@@ -19,9 +19,9 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Files;
@@ -295,8 +295,7 @@ class RenewalIT {
             assertEquals(1, pair.warnings.size(), pair.warnings::toString);
             long paidMicros = release(pair);
             // Without trust the new session is paid ahead, and an early release does not return that.
-            long mostMillis =
-                    pair.clock.wallNanos() / 1_000_000 - pair.madeMillis + 1_000 * Allowance.AHEAD_MAX_SECONDS;
+            long mostMillis = pair.clock.wallNanos() / 1_000_000 - pair.madeMillis + ProtocolRule.AHEAD_MAX.standard();
             assertTrue(paidMicros > 700_000 && paidMicros <= mostMillis, paidMicros + " ms paid of " + mostMillis);
         }
     }

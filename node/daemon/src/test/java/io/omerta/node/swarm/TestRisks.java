@@ -8,6 +8,7 @@ import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.risk.ComplaintList;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -25,8 +26,8 @@ public final class TestRisks {
         byte[] zeros = new byte[Hash.BYTES];
         NodeIdentity self =
                 new NodeIdentity(identities.signer(0), new Sha256Hasher(), identities.verifier(), ByteString.of(zeros));
-        ProviderRisks risks =
-                new ProviderRisks(folder, self.peerId(), ComplaintList.Keys.of(self, Hash.of(zeros)), nowMillis, warn);
+        ProviderRisks risks = new ProviderRisks(
+                RuleSet.STANDARD, folder, self.peerId(), ComplaintList.Keys.of(self, Hash.of(zeros)), nowMillis, warn);
         risks.follow(Membership.under(Choice.of(new Appointment(self.peerId(), "key"))));
         return risks;
     }

@@ -1,57 +1,56 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
-/** What a peer may lose to strangers within 30 days, all together. Beyond that it waits, or asks to be paid ahead. */
+/** What a peer may lose to strangers within a {@link ProtocolRule#RISK_PERIOD}, all together. Beyond that it waits, or asks to be paid ahead. */
 public final class Allowance {
-    /** The longest time that may be paid ahead. */
-    public static final long AHEAD_MAX_SECONDS = 60;
-
-    /** Of what a peer serves, or spends, strangers may take one part. */
-    private static final int PARTS = 100;
-
-    private static final long PERIOD_SECONDS = Belief.RISK_SECONDS;
-
-    /** For whom nobody has dealt with yet there must be a beginning. */
-    private static final long LEAST_PAID_SECONDS = 600;
 
     private Allowance() {}
 
     /**
-     * Of a provider: a hundredth of the time in which it could have served, at its price, but at least an hour.
+     * Of a provider: a share of the time in which it could have served, at its price, but at least {@link ProtocolRule#ALLOWANCE_MIN}.
      *
      * @param awakeSpans its times online, as pairs of first and last seconds
      */
-    public static long ofServingMicros(List<long[]> awakeSpans, long rateMicros, long nowSeconds) {
+    public static long ofServingMicros(RuleSet rules, List<long[]> awakeSpans, long rateMicros, long nowSeconds) {
+        long periodSeconds = rules.seconds(ProtocolRule.RISK_PERIOD);
         long awake = 0;
         for (long[] span : awakeSpans) {
-            awake += Math.max(0, Math.min(span[1], nowSeconds) - Math.max(span[0], nowSeconds - PERIOD_SECONDS));
+            awake += Math.max(0, Math.min(span[1], nowSeconds) - Math.max(span[0], nowSeconds - periodSeconds));
         }
-        return Price.ofSeconds(Math.max(MoneyTerms.HOUR, awake / PARTS), rateMicros, MoneyTerms.AMOUNT_MAX);
+        return Price.ofSeconds(
+                Math.max(rules.seconds(ProtocolRule.ALLOWANCE_MIN), rules.shareOf(ProtocolRule.ALLOWANCE_SHARE, awake)),
+                rateMicros,
+                MoneyTerms.AMOUNT_MAX);
     }
 
-    /** Of a consumer: a hundredth of what it has spent, but at least the price of ten minutes. */
-    public static long ofPayingMicros(long spentMicros, long rateMicros) {
-        return Math.max(spentMicros / PARTS, Price.ofSeconds(LEAST_PAID_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX));
+    /** Of a consumer: a share of what it has spent, but at least the price of {@link ProtocolRule#ADVANCE_MIN}. */
+    public static long ofPayingMicros(RuleSet rules, long spentMicros, long rateMicros) {
+        return Math.max(
+                rules.shareOf(ProtocolRule.ALLOWANCE_SHARE, spentMicros),
+                Price.ofSeconds(rules.seconds(ProtocolRule.ADVANCE_MIN), rateMicros, MoneyTerms.AMOUNT_MAX));
     }
 
-    /** How much time a provider asks a consumer to pay ahead: none if trust or the allowance covers an unpaid minute. */
+    /** How much time a provider asks a consumer to pay ahead: none if trust or the allowance covers the longest unpaid time. */
     public static long aheadSeconds(Belief provider, PeerId consumer, long rateMicros, long nowSeconds) {
-        long price = Price.ofSeconds(AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
+        long mostSeconds = provider.terms().rules().seconds(ProtocolRule.AHEAD_MAX);
+        long price = Price.ofSeconds(mostSeconds, rateMicros, MoneyTerms.AMOUNT_MAX);
         boolean isCovered =
                 provider.spareMicros(consumer, nowSeconds) >= price || provider.leftMicros(nowSeconds) >= price;
-        return isCovered ? 0 : AHEAD_MAX_SECONDS;
+        return isCovered ? 0 : mostSeconds;
     }
 
     /**
      * Whether trust and the allowance let a consumer pay a provider so much time ahead.
      *
-     * @param spentMicros by the consumer in the last 30 days
+     * @param spentMicros by the consumer in the last risk period
      */
     public static boolean paysAhead(
             Belief consumer, long spentMicros, PeerId provider, long rateMicros, long aheadSeconds, long nowSeconds) {
-        return aheadSeconds <= AHEAD_MAX_SECONDS
+        return aheadSeconds <= consumer.terms().rules().seconds(ProtocolRule.AHEAD_MAX)
                 && spareToPayMicros(consumer, spentMicros, provider, rateMicros, nowSeconds)
                         >= Price.ofSeconds(Math.max(0, aheadSeconds), rateMicros, MoneyTerms.AMOUNT_MAX);
     }
@@ -60,7 +59,7 @@ public final class Allowance {
     public static long spareToPayMicros(
             Belief consumer, long spentMicros, PeerId provider, long rateMicros, long nowSeconds) {
         return Amounts.plus(
-                consumer.leftToPayMicros(ofPayingMicros(spentMicros, rateMicros), nowSeconds),
+                consumer.leftToPayMicros(ofPayingMicros(consumer.terms().rules(), spentMicros, rateMicros), nowSeconds),
                 consumer.spareMicros(provider, nowSeconds));
     }
 }

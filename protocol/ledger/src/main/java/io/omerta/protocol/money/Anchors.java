@@ -1,5 +1,7 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +14,6 @@ public final class Anchors {
     /** How many anchors a member has that is no founder. */
     public static final int COUNT = 3;
 
-    /** The trust in an introducer, and the most that one neighbour weighs. */
-    public static final long INTRODUCED_MICROS = 20_000_000;
-
     private Anchors() {}
 
     /**
@@ -22,13 +21,13 @@ public final class Anchors {
      * most money, three in all: a liar among them can take what it is trusted for, once.
      */
     public static SortedMap<PeerId, Long> introductions(
-            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters) {
+            RuleSet rules, PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters) {
         Stream<PeerId> founders = richestFirst(grantsMicros);
         Stream<PeerId> anchors = grantsMicros.containsKey(self)
                 ? founders.filter(founder -> !founder.equals(self))
                 : Stream.concat(inviters.stream(), founders).distinct().limit(COUNT);
         SortedMap<PeerId, Long> trusted = new TreeMap<>();
-        anchors.forEach(anchor -> trusted.put(anchor, INTRODUCED_MICROS));
+        anchors.forEach(anchor -> trusted.put(anchor, rules.get(ProtocolRule.INTRODUCED_TRUST)));
         return trusted;
     }
 

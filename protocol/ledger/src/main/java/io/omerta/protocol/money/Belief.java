@@ -1,5 +1,6 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -18,11 +19,6 @@ import java.util.Set;
  * by one peer.
  */
 public final class Belief {
-    /** What was dealt is halved at fixed days of the calendar: else a tiny payment now and then would keep it for ever. */
-    public static final int HALVING_DAYS = 180;
-
-    /** How long something stays at risk that nobody gives back. */
-    public static final long RISK_SECONDS = 30L * MoneyTerms.DAY;
 
     /**
      * What is at risk because of one lock.
@@ -50,8 +46,8 @@ public final class Belief {
     }
 
     private final MoneyTerms terms;
-    private final HalvingAmounts dealt = new HalvingAmounts();
-    private final HalvingAmounts lost = new HalvingAmounts();
+    private final HalvingAmounts dealt;
+    private final HalvingAmounts lost;
     private final Set<PeerId> nothing = new LinkedHashSet<>();
     private final LinkedHashMap<Hash, Risk> risks = new LinkedHashMap<>();
     private final Map<PeerId, Long> atRisk = new LinkedHashMap<>();
@@ -62,14 +58,21 @@ public final class Belief {
     /** No risk ends before this. */
     private long firstEndSeconds = Long.MAX_VALUE;
 
-    /** @param allowanceMicros what strangers may be served for nothing within 30 days, all together */
+    /** @param allowanceMicros what strangers may be served for nothing within {@link #riskSeconds}, all together */
     public Belief(MoneyTerms terms, long allowanceMicros) {
         this.terms = terms;
+        this.dealt = new HalvingAmounts(terms.rules().seconds(ProtocolRule.TRUST_HALF_LIFE));
+        this.lost = new HalvingAmounts(terms.rules().seconds(ProtocolRule.TRUST_HALF_LIFE));
         this.allowanceMicros = allowanceMicros;
     }
 
     public MoneyTerms terms() {
         return terms;
+    }
+
+    /** How long something stays at risk that nobody gives back. */
+    public long riskSeconds() {
+        return terms.rules().seconds(ProtocolRule.RISK_PERIOD);
     }
 
     /** Sets {@link Allowance#ofServingMicros}. */
@@ -114,7 +117,7 @@ public final class Belief {
     }
 
     /**
-     * What stays at risk with a consumer for service that it has not paid within {@link #RISK_SECONDS}. Its trust limit is not lowered
+     * What stays at risk with a consumer for service that it has not paid within {@link #riskSeconds}. Its trust limit is not lowered
      * instead, because that also decides who is an anchor.
      */
     public long lostMicros(PeerId consumer, long nowSeconds) {
@@ -174,14 +177,14 @@ public final class Belief {
     }
 
     /**
-     * Puts something at risk because of a lock, for {@link #RISK_SECONDS} unless it is given back before; what was at risk for
+     * Puts something at risk because of a lock, for {@link #riskSeconds} unless it is given back before; what was at risk for
      * the lock before is replaced.
      */
     public void risk(Hash lock, long riskMicros, PeerId consumer, long nowSeconds) {
         settle(lock, 0);
         long need = needMicros(riskMicros, consumer, nowSeconds);
         if (riskMicros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(consumer), riskMicros - need, need, false, true));
+            put(lock, new Risk(nowSeconds + riskSeconds(), List.of(consumer), riskMicros - need, need, false, true));
         }
     }
 
@@ -190,7 +193,7 @@ public final class Belief {
         settle(lock, 0);
         long known = Math.min(aheadMicros, spareMicros(provider, nowSeconds));
         if (aheadMicros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(provider), known, aheadMicros - known, true, false));
+            put(lock, new Risk(nowSeconds + riskSeconds(), List.of(provider), known, aheadMicros - known, true, false));
         }
     }
 

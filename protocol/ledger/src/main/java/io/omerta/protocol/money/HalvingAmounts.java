@@ -5,14 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** An amount for each peer, halved every {@link Belief#HALVING_DAYS} at fixed days of the calendar. */
+/** An amount for each peer, halved at fixed times of the calendar. */
 final class HalvingAmounts {
     private record Amount(long micros, long period) {}
 
     private final Map<PeerId, Amount> amounts = new LinkedHashMap<>();
 
-    static long period(long seconds) {
-        return Math.floorDiv(seconds, (long) Belief.HALVING_DAYS * MoneyTerms.DAY);
+    private final long halfLifeSeconds;
+
+    HalvingAmounts(long halfLifeSeconds) {
+        this.halfLifeSeconds = halfLifeSeconds;
+    }
+
+    private long period(long seconds) {
+        return Math.floorDiv(seconds, halfLifeSeconds);
     }
 
     void add(PeerId peer, long micros, long nowSeconds) {

@@ -1,23 +1,20 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What all members of a network agree on about locks, and the limits and units of all money.
+ * The rules by which a node treats money, and the limits and units of all money.
  *
- * @param graceSeconds the {@link MoneyLock#graceSeconds grace period} of a lock, in whole days
- * @param rules all but in experiments
+ * @param rules of which all members share the {@linkplain ProtocolRule#isAgreed agreed} ones
+ * @param defences all but in experiments
  */
-public record MoneyTerms(long graceSeconds, Set<MoneyRule> rules) {
+public record MoneyTerms(RuleSet rules, Set<MoneyRule> defences) {
     public static final int HOUR = 3_600;
     public static final int DAY = 24 * HOUR;
-
-    /** The grace period of a new network. */
-    public static final int GRACE_DAYS = 14;
-
-    public static final int GRACE_DAYS_MAX = 30;
 
     /** The greatest amount and rate of a lock, so that all products fit into 64 bits. */
     public static final long AMOUNT_MAX = 2_000_000_000_000_000L;
@@ -27,28 +24,40 @@ public record MoneyTerms(long graceSeconds, Set<MoneyRule> rules) {
     /** The latest time that a statement may name, in seconds: some ten thousand years from now. */
     public static final long TIME_MAX = 1L << 38;
 
-    /** @throws IllegalArgumentException if the grace period is out of range */
     public MoneyTerms {
-        rules = Collections.unmodifiableSet(rules.isEmpty() ? EnumSet.noneOf(MoneyRule.class) : EnumSet.copyOf(rules));
-        if (graceSeconds < 0 || graceSeconds > (long) GRACE_DAYS_MAX * DAY || graceSeconds % DAY != 0) {
-            throw new IllegalArgumentException(
-                    "the grace period must be 0 to " + GRACE_DAYS_MAX + " whole days, but is "
-                            + (graceSeconds % DAY == 0 ? graceSeconds / DAY + " days" : graceSeconds + " seconds"));
-        }
+        defences = Collections.unmodifiableSet(
+                defences.isEmpty() ? EnumSet.noneOf(MoneyRule.class) : EnumSet.copyOf(defences));
     }
 
-    /** With all rules. */
+    /** With all defences. */
+    public static MoneyTerms of(RuleSet rules) {
+        return new MoneyTerms(rules, MoneyRule.ALL);
+    }
+
+    /**
+     * With all defences, and the standard of all other rules.
+     *
+     * @throws IllegalArgumentException if the grace period is out of range
+     */
     public static MoneyTerms ofGrace(long seconds) {
-        return new MoneyTerms(seconds, MoneyRule.ALL);
+        return of(RuleSet.STANDARD.with(ProtocolRule.GRACE, 1_000 * seconds));
     }
 
-    /** The same with other rules. */
-    public MoneyTerms with(Set<MoneyRule> otherRules) {
-        return new MoneyTerms(graceSeconds, otherRules);
+    /** The {@link MoneyLock#graceSeconds grace period} of a lock, in whole days. */
+    public long graceSeconds() {
+        return rules.seconds(ProtocolRule.GRACE);
+    }
+
+    public MoneyTerms with(Set<MoneyRule> otherDefences) {
+        return new MoneyTerms(rules, otherDefences);
+    }
+
+    public MoneyTerms with(RuleSet otherRules) {
+        return new MoneyTerms(otherRules, defences);
     }
 
     /** Whether a defence is in force. */
-    public boolean has(MoneyRule rule) {
-        return rules.contains(rule);
+    public boolean has(MoneyRule defence) {
+        return defences.contains(defence);
     }
 }

@@ -7,9 +7,6 @@ public final class Price {
     /** More time than any session has. */
     public static final long NO_LIMIT = 1L << 62;
 
-    /** How long a machine runs unpaid at most; receipts come every ten seconds, so several in a row may be lost. */
-    static final int CREDIT_SECONDS = 60;
-
     /** How many meters must have signed a total for it to count. */
     public static final int METERS_SIGN = 3;
 
@@ -32,11 +29,6 @@ public final class Price {
             return NO_LIMIT;
         }
         return totalMicros == 0 ? 0 : ((totalMicros + 1) * MoneyTerms.HOUR - 1) / rateMicros;
-    }
-
-    /** The second of the common count at which a machine pauses unless a newer receipt comes. */
-    public static long servedUntil(long totalMicros, long rateMicros, long amountMicros, long aheadSeconds) {
-        return Math.min(NO_LIMIT, secondsPaid(totalMicros, rateMicros, amountMicros) + CREDIT_SECONDS - aheadSeconds);
     }
 
     /** What totals of the meters are worth while the consumer is away: three have signed at least that much. */

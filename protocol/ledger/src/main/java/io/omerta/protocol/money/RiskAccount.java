@@ -34,7 +34,7 @@ public final class RiskAccount {
 
     /** Sets the allowance from the provider's price and its times online, as pairs of first and last seconds. */
     public void updateAllowance(List<long[]> onlineSpans, long rateMicros, long nowSeconds) {
-        trust.allow(Allowance.ofServingMicros(onlineSpans, rateMicros, nowSeconds));
+        trust.allow(Allowance.ofServingMicros(trust.terms().rules(), onlineSpans, rateMicros, nowSeconds));
     }
 
     /** Sets the risk of a lock, whatever the limits are. */

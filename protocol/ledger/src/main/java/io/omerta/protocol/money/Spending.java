@@ -1,17 +1,23 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a peer has paid within 30 days, by day. Mutable. */
+/** What a peer has paid within a {@link ProtocolRule#RISK_PERIOD}, by day. Mutable. */
 public final class Spending {
-    private static final int DAYS = 30;
+    private final long days;
 
     /** Pairs of a day and its amount, oldest first. */
     private long[] entries = {};
 
     private int length;
+
+    public Spending(RuleSet rules) {
+        this.days = Math.ceilDiv(rules.seconds(ProtocolRule.RISK_PERIOD), MoneyTerms.DAY);
+    }
 
     public void add(long micros, long atSeconds) {
         long day = Math.floorDiv(atSeconds, (long) MoneyTerms.DAY);
@@ -32,9 +38,9 @@ public final class Spending {
         length += 2;
     }
 
-    /** All that was paid on this day and the 29 before it. */
+    /** All that was paid in the days of the period that ends today. */
     public long micros(long nowSeconds) {
-        long expiredDay = Math.floorDiv(nowSeconds, (long) MoneyTerms.DAY) - DAYS;
+        long expiredDay = Math.floorDiv(nowSeconds, (long) MoneyTerms.DAY) - days;
         int expired = 0;
         while (expired < length && entries[expired] <= expiredDay) {
             expired += 2;
@@ -50,10 +56,10 @@ public final class Spending {
 
     /** What was paid on each day so far, by the number of the day. */
     public SortedMap<Long, Long> days() {
-        SortedMap<Long, Long> days = new TreeMap<>();
+        SortedMap<Long, Long> byDay = new TreeMap<>();
         for (int at = 0; at < length; at += 2) {
-            days.put(entries[at], entries[at + 1]);
+            byDay.put(entries[at], entries[at + 1]);
         }
-        return days;
+        return byDay;
     }
 }

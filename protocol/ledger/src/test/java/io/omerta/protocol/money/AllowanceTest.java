@@ -2,6 +2,7 @@ package io.omerta.protocol.money;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.rules.RuleSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class AllowanceTest {
 
     private static long serving(long... spans) {
         return Allowance.ofServingMicros(
-                List.of(new long[] {spans[0], spans[1]}, new long[] {spans[2], spans[3]}), RATE, NOW);
+                RuleSet.STANDARD, List.of(new long[] {spans[0], spans[1]}, new long[] {spans[2], spans[3]}), RATE, NOW);
     }
 
     @Test
@@ -28,14 +29,14 @@ class AllowanceTest {
 
     @Test
     void aConsumerRisksAHundredthOfWhatItSpendsAndAtLeastTenMinutes() {
-        assertEquals(RATE / 6, Allowance.ofPayingMicros(0, RATE));
-        assertEquals(RATE / 6, Allowance.ofPayingMicros(RATE, RATE));
-        assertEquals(RATE, Allowance.ofPayingMicros(100 * RATE, RATE));
+        assertEquals(RATE / 6, Allowance.ofPayingMicros(RuleSet.STANDARD, 0, RATE));
+        assertEquals(RATE / 6, Allowance.ofPayingMicros(RuleSet.STANDARD, RATE, RATE));
+        assertEquals(RATE, Allowance.ofPayingMicros(RuleSet.STANDARD, 100 * RATE, RATE));
     }
 
     @Test
     void whatWasSpentIsForgottenAfterAMonth() {
-        Spending spending = new Spending();
+        Spending spending = new Spending(RuleSet.STANDARD);
         spending.add(5, 0);
         spending.add(7, DAY - 1);
         spending.add(30, 29 * DAY);

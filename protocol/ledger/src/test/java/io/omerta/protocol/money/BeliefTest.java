@@ -3,6 +3,7 @@ package io.omerta.protocol.money;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -13,7 +14,7 @@ class BeliefTest {
     private static final long CREDIT = 1_000_000;
     private static final PeerId CONSUMER = peer(9);
 
-    private final MoneyTerms terms = MoneyTerms.ofGrace(0);
+    private final MoneyTerms terms = MoneyTerms.of(RuleSet.STANDARD);
     private final Belief belief = new Belief(terms, 2 * CREDIT);
 
     private static PeerId peer(int number) {
@@ -62,8 +63,8 @@ class BeliefTest {
         belief.settle(lock(1), CREDIT / 4);
         assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20));
         assertEquals(7 * CREDIT / 4, belief.leftMicros(20));
-        assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20 + Belief.RISK_SECONDS), "a loss stays");
-        assertEquals(2 * CREDIT, belief.leftMicros(20 + Belief.RISK_SECONDS));
+        assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20 + belief.riskSeconds()), "a loss stays");
+        assertEquals(2 * CREDIT, belief.leftMicros(20 + belief.riskSeconds()));
         assertTrue(belief.riskOf(lock(1)).isEmpty());
     }
 
@@ -74,7 +75,7 @@ class BeliefTest {
         Belief.Risk risk = belief.riskOf(lock(1)).orElseThrow();
         assertEquals(4 * CREDIT, risk.knownMicros());
         assertEquals(CREDIT, risk.strangersMicros());
-        assertEquals(10 + Belief.RISK_SECONDS, risk.untilSeconds());
+        assertEquals(10 + belief.riskSeconds(), risk.untilSeconds());
         assertEquals(List.of(CONSUMER), risk.names());
         assertEquals(0, belief.spareMicros(CONSUMER, 10));
         assertEquals(List.of(lock(1)), belief.risked());
@@ -138,7 +139,7 @@ class BeliefTest {
         belief.settle(lock(1), 15);
         assertEquals(85, belief.leftToPayMicros(100, 10));
         assertTrue(belief.riskOf(lock(1)).orElseThrow().isPaid());
-        assertEquals(100, belief.leftToPayMicros(100, 10 + Belief.RISK_SECONDS));
+        assertEquals(100, belief.leftToPayMicros(100, 10 + belief.riskSeconds()));
         belief.pay(lock(2), 0, CONSUMER, 10);
         assertTrue(belief.riskOf(lock(2)).isEmpty());
     }
@@ -146,10 +147,10 @@ class BeliefTest {
     @Test
     void whatIsServedStrangersComesBackAfterThirtyDays() {
         belief.risk(lock(1), CREDIT, CONSUMER, 10);
-        assertEquals(CREDIT, belief.leftMicros(9 + Belief.RISK_SECONDS));
-        assertEquals(2 * CREDIT, belief.leftMicros(10 + Belief.RISK_SECONDS));
+        assertEquals(CREDIT, belief.leftMicros(9 + belief.riskSeconds()));
+        assertEquals(2 * CREDIT, belief.leftMicros(10 + belief.riskSeconds()));
         belief.allow(3 * CREDIT);
-        assertEquals(3 * CREDIT, belief.leftMicros(10 + Belief.RISK_SECONDS));
+        assertEquals(3 * CREDIT, belief.leftMicros(10 + belief.riskSeconds()));
     }
 
     @Test
@@ -165,8 +166,8 @@ class BeliefTest {
         belief.risk(lock(1), CREDIT, CONSUMER, 0);
         belief.risk(lock(2), CREDIT, CONSUMER, DAY);
         belief.settle(lock(1), CREDIT / 2);
-        assertEquals(CREDIT / 2, belief.leftMicros(Belief.RISK_SECONDS - 1));
-        assertEquals(CREDIT, belief.leftMicros(Belief.RISK_SECONDS));
-        assertEquals(2 * CREDIT, belief.leftMicros(Belief.RISK_SECONDS + DAY));
+        assertEquals(CREDIT / 2, belief.leftMicros(belief.riskSeconds() - 1));
+        assertEquals(CREDIT, belief.leftMicros(belief.riskSeconds()));
+        assertEquals(2 * CREDIT, belief.leftMicros(belief.riskSeconds() + DAY));
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -13,7 +14,7 @@ final class Parties {
     static final PeerId PROVIDER = peer(3);
     static final PeerId OTHER = peer(4);
     static final List<PeerId> FIVE = List.of(peer(11), peer(12), peer(13), peer(14), peer(15));
-    static final MoneyTerms TERMS = MoneyTerms.ofGrace(0);
+    static final MoneyTerms TERMS = MoneyTerms.of(RuleSet.STANDARD);
 
     private Parties() {}
 

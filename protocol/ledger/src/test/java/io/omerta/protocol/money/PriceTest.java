@@ -44,14 +44,6 @@ class PriceTest {
     }
 
     @Test
-    void aMachineRunsAMinuteBeyondWhatIsPaidLessWhatIsPaidAhead() {
-        long minute = Price.ofSeconds(60, TWO_CREDITS, AMOUNT);
-        assertEquals(90, Price.servedUntil(minute, TWO_CREDITS, AMOUNT, 30));
-        assertEquals(60, Price.servedUntil(0, TWO_CREDITS, AMOUNT, 0));
-        assertEquals(Price.NO_LIMIT, Price.servedUntil(AMOUNT, TWO_CREDITS, AMOUNT, 60));
-    }
-
-    @Test
     void twoMetersThatLieDecideNothing() {
         assertEquals(7, Price.metered(List.of(5L, 9L, 7L, 100L), 50));
         assertEquals(50, Price.metered(List.of(60L, 70L, 80L), 50));

@@ -9,6 +9,7 @@ import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedClaim;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.RequestRates;
@@ -67,7 +68,8 @@ final class LedgerNatives {
         this.trust = sales.trust();
         this.sales = sales;
         this.clock = sales.clock();
-        this.claims = new StatementReader(identity.hasher(), identity.verifier());
+        this.claims = new StatementReader(
+                identity.hasher(), identity.verifier(), sales.setup().rules());
         this.writer = new StatementWriter(identity.signer(), identity.hasher());
     }
 
@@ -95,7 +97,10 @@ final class LedgerNatives {
                 .with(MONEY, "known_closing", (at, in) -> optional(knownClosing(hash(in, 0))))
                 .with(MONEY, "convicted_meters", (at, in) -> convictMeters(hash(in, 0), list(in, 1)))
                 .with(MONEY, "note_health", (at, in) -> noteHealth(list(in, 1), number(in, 2)))
-                .with(MONEY, "forgiven_percent", (at, in) -> new Value.Int(setup.forgivenPercent()))
+                .with(
+                        MONEY,
+                        "forgiven_percent",
+                        (at, in) -> new Value.Int(setup.rules().shareOf(ProtocolRule.FORGIVEN_SHARE, 100)))
                 .with(
                         MONEY,
                         "pays_ahead",

@@ -3,6 +3,8 @@ package io.omerta.protocol.peer.v3;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.Reader;
@@ -23,8 +25,6 @@ import java.util.TreeMap;
  * @param founder whom an empty store takes for the steward until a member list reaches the ledger
  * @param rateMicros the owner's price of an hour
  * @param introducedMicros the trust limits of a peer that has never run
- * @param forgivenPercent for how much unreachable time a consumer pays before it ends a rental, as a share of the time in which it
- *     reached the VM. A minute and a sixtieth are always forgiven
  * @param memberMicros what a listed member is trusted for
  */
 public record LedgerSetup(
@@ -33,13 +33,13 @@ public record LedgerSetup(
         PeerId founder,
         long rateMicros,
         SortedMap<PeerId, Long> introducedMicros,
-        int forgivenPercent,
+
         long memberMicros,
         V3Observer observer) {
     private static final String RESTORED = "host.restored";
 
-    public static final int FORGIVEN_PERCENT = 10;
-    public static final int FORGIVEN_PERCENT_MAX = 50;
+    public static final int FORGIVEN_PERCENT = (int) (ProtocolRule.FORGIVEN_SHARE.standard() / 10_000);
+    public static final int FORGIVEN_PERCENT_MAX = (int) (ProtocolRule.FORGIVEN_SHARE.max() / 10_000);
 
     /** A year; the price of a longer time could overflow. */
     public static final int MEMBER_HOURS_MAX = 366 * 24;
@@ -48,7 +48,6 @@ public record LedgerSetup(
     public LedgerSetup {
         introducedMicros = Collections.unmodifiableSortedMap(new TreeMap<>(introducedMicros));
         requirePrices(rateMicros, memberMicros);
-        requireWithin("the forgiven share", forgivenPercent, FORGIVEN_PERCENT_MAX, "%");
     }
 
     static void requirePrices(long rateMicros, long memberMicros) {
@@ -73,8 +72,7 @@ public record LedgerSetup(
                 founder,
                 rateMicros,
                 new TreeMap<>(),
-                FORGIVEN_PERCENT,
-                TrustLimits.ofAdmission(rateMicros),
+                TrustLimits.ofAdmission(reader.network().locks().rules(), rateMicros),
                 V3Observer.NONE);
     }
 
@@ -93,11 +91,7 @@ public record LedgerSetup(
     }
 
     public LedgerSetup withIntroduced(SortedMap<PeerId, Long> micros) {
-        return new LedgerSetup(reader, store, founder, rateMicros, micros, forgivenPercent, memberMicros, observer);
-    }
-
-    public LedgerSetup withForgivenPercent(int percent) {
-        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, percent, memberMicros, observer);
+        return new LedgerSetup(reader, store, founder, rateMicros, micros, memberMicros, observer);
     }
 
     /** Trusts a listed member for so many hours at this peer's price. */
@@ -108,12 +102,15 @@ public record LedgerSetup(
     }
 
     public LedgerSetup withMemberTrustMicros(long micros) {
-        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, forgivenPercent, micros, observer);
+        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, micros, observer);
     }
 
     public LedgerSetup withObserver(V3Observer other) {
-        return new LedgerSetup(
-                reader, store, founder, rateMicros, introducedMicros, forgivenPercent, memberMicros, other);
+        return new LedgerSetup(reader, store, founder, rateMicros, introducedMicros, memberMicros, other);
+    }
+
+    public RuleSet rules() {
+        return terms().rules();
     }
 
     public MoneyTerms terms() {

@@ -7,7 +7,6 @@ import io.omerta.protocol.members.KeptList;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberList;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
@@ -15,6 +14,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ComputePort;
@@ -79,7 +79,8 @@ public final class PeerLedger {
         this.node = new LedgerNode(new LedgerNode.Setup(
                 setup.reader(), identity.signer(), setup.store(), setup.founder(), limits, this::send));
         this.deals = new Deals(setup.store());
-        this.sightings = new Sightings(setup.store(), node.history().roll()::isListed, clock);
+        this.sightings =
+                new Sightings(setup.rules(), setup.store(), node.history().roll()::isListed, clock);
         this.commands = new MemberCommands(identity, node, setup, sightings, clock);
         this.migrating = new Migrating(setup.reader(), identity, node);
         this.natives = new LedgerNatives(identity, new Sales(setup, node, deals, trust, observer, clock));
@@ -383,7 +384,7 @@ public final class PeerLedger {
 
     /** A neighbour's weight among the others: its trust limit, capped so that one large partner does not decide alone. */
     public long weightMicros(PeerId neighbour) {
-        return Math.min(Anchors.INTRODUCED_MICROS, belief().believedMicros(neighbour, clock.seconds()));
+        return Math.min(ProtocolRule.INTRODUCED_TRUST.standard(), belief().believedMicros(neighbour, clock.seconds()));
     }
 
     /**

@@ -21,7 +21,8 @@ record Sales(
             // The consumer's clock is far behind. It would pay the fee for a lock that is declined.
             return Beginning.NEVER;
         }
-        return beginning(node.serving().wouldServe(draft, Provider.unpaidMicros(draft), clock.millis()), draft);
+        return beginning(
+                node.serving().wouldServe(draft, Provider.unpaidMicros(setup.rules(), draft), clock.millis()), draft);
     }
 
     /** A running VM pauses only for {@link Beginning#NEVER}, so that is what any wait means once it has started. */
@@ -30,8 +31,8 @@ record Sales(
         if (deal == null) {
             return Beginning.NEVER;
         }
-        Service service =
-                node.serving().serve(lock, deal.totalMicros() + Provider.unpaidMicros(deal.lock()), clock.millis());
+        Service service = node.serving()
+                .serve(lock, deal.totalMicros() + Provider.unpaidMicros(setup.rules(), deal.lock()), clock.millis());
         if (service instanceof Service.LimitReached limit) {
             setup.observer().limitReached(lock, limit.missingWitnesses());
         }
@@ -57,7 +58,9 @@ record Sales(
     /** Every VM may run a minute unpaid, so that minute is no credit. Returns the total up to which the credit stays spent. */
     long endCredit(Hash lock, long servedMicros) {
         Deals.Deal deal = deals.of(lock);
-        long usedMicros = deal == null ? servedMicros : Math.max(0, servedMicros - Provider.unpaidMicros(deal.lock()));
+        long usedMicros = deal == null
+                ? servedMicros
+                : Math.max(0, servedMicros - Provider.unpaidMicros(setup.rules(), deal.lock()));
         node.serving().endCredit(lock, usedMicros);
         return usedMicros;
     }

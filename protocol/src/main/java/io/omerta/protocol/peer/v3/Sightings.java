@@ -1,6 +1,7 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 final class Sightings {
     private final Predicate<PeerId> isListed;
     private final InputTime clock;
+    private final long silentMillis;
 
     /** For how long each member was a neighbour before its present link. */
     private final Map<PeerId, Long> seenMillis;
@@ -24,7 +26,8 @@ final class Sightings {
 
     private final Map<PeerId, Long> linkedSinceMillis = new LinkedHashMap<>();
 
-    Sightings(Store store, Predicate<PeerId> isListed, InputTime clock) {
+    Sightings(RuleSet rules, Store store, Predicate<PeerId> isListed, InputTime clock) {
+        this.silentMillis = rules.get(ProtocolRule.WITNESS_SILENCE);
         this.isListed = isListed;
         this.clock = clock;
         this.seenMillis = store.summary("host.seen", Codec.PEER, Codec.LONG);
@@ -55,17 +58,16 @@ final class Sightings {
         return linkedSinceMillis.containsKey(peer);
     }
 
-    /** Starts the 14 days of members that are new to this node, and of those whose time is ahead because the clock was set back. */
+    /** Starts the silence of members that are new to this node, and of those whose time is ahead because the clock was set back. */
     void note(List<PeerId> members) {
         members.stream()
                 .filter(member -> lastMillis.getOrDefault(member, Long.MAX_VALUE) > clock.millis())
                 .forEach(member -> lastMillis.put(member, clock.millis()));
     }
 
-    /** Whether a member was a neighbour, or new, in the last 14 days. */
+    /** Whether a member was a neighbour, or new, within {@link ProtocolRule#WITNESS_SILENCE}. */
     boolean isRecent(PeerId member) {
-        return isNeighbour(member)
-                || clock.millis() - lastMillis.getOrDefault(member, clock.millis()) < WitnessChoice.SILENT_MILLIS;
+        return isNeighbour(member) || clock.millis() - lastMillis.getOrDefault(member, clock.millis()) < silentMillis;
     }
 
     private long seenMillis(PeerId peer) {

@@ -25,7 +25,7 @@ final class StoredTrust implements RiskAccount.Changes {
 
     private final Belief belief;
     private final RiskAccount account;
-    private final Spending spending = new Spending();
+    private final Spending spending;
 
     private final Map<PeerId, Amount> dealt;
     private final Map<Hash, Belief.Risk> risks;
@@ -50,6 +50,7 @@ final class StoredTrust implements RiskAccount.Changes {
     StoredTrust(LedgerSetup setup) {
         Store store = setup.store();
         this.belief = new Belief(setup.terms(), 0);
+        this.spending = new Spending(setup.rules());
         this.account = new RiskAccount(belief, this);
         this.rateMicros = setup.rateMicros();
         this.dealt = store.summary("trust.dealt", Codec.PEER, Codec.of(Amount.class));
@@ -120,7 +121,7 @@ final class StoredTrust implements RiskAccount.Changes {
         online.keySet().removeIf(first -> first > onlineSinceSeconds);
         online.replaceAll((first, last) -> Math.min(last, onlineSinceSeconds));
         online.put(onlineSinceSeconds, nowSeconds);
-        online.values().removeIf(last -> last < nowSeconds - Belief.RISK_SECONDS);
+        online.values().removeIf(last -> last < nowSeconds - belief.riskSeconds());
         account.updateAllowance(
                 online.entrySet().stream()
                         .map(span -> new long[] {span.getKey(), span.getValue()})
@@ -166,7 +167,7 @@ final class StoredTrust implements RiskAccount.Changes {
         }
         risks.clear();
         belief.risked().forEach(this::saveRisk);
-        spent.keySet().removeIf(day -> day * MoneyTerms.DAY < nowSeconds - Belief.RISK_SECONDS);
+        spent.keySet().removeIf(day -> day * MoneyTerms.DAY < nowSeconds - belief.riskSeconds());
     }
 
     // ---- What a consumer risks

@@ -10,8 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
@@ -190,7 +191,7 @@ class StoreOnV3Test {
         trust.account().restoreLoss(town.get(1).id, CREDIT, 0);
         trust.save(0);
         List<String> beliefs = new ArrayList<>();
-        for (long seconds = 0; seconds < 2 * Belief.RISK_SECONDS; seconds += 7 * DAY) {
+        for (long seconds = 0; seconds < 2 * RuleSet.STANDARD.seconds(ProtocolRule.RISK_PERIOD); seconds += 7 * DAY) {
             StoredTrust restarted = new StoredTrust(setup);
             for (Resident peer : town.residents) {
                 beliefs.add(restarted.belief().believedMicros(peer.id, seconds) + " "

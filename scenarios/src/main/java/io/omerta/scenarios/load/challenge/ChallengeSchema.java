@@ -2,7 +2,8 @@ package io.omerta.scenarios.load.challenge;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.rules.Grace;
+import io.omerta.protocol.rules.RuleChanges;
 import io.omerta.scenarios.load.PresetLoader;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.sim.network.plan.Challenge;
@@ -67,8 +68,8 @@ public final class ChallengeSchema {
             "What a provider risks on strangers. With 0 cr it waits until it can rely on a lock.");
     private static final Key<Long> GRACE = Key.withDefault(
             "grace_days",
-            new IntegerSchema(Network.GRACE_DAYS_MIN, MoneyTerms.GRACE_DAYS_MAX),
-            "14",
+            new IntegerSchema(Grace.DAYS_MIN, Grace.DAYS_MAX),
+            Integer.toString(Grace.DAYS),
             "Grace period of the network.");
     private static final Key<List<Challenge.Offline>> OFFLINE = Key.withDefault(
             "offline",
@@ -274,7 +275,8 @@ public final class ChallengeSchema {
                         fields,
                         Challenge.honest(fields.get(WORLD).nodes()),
                         fields.get(MEANS).accounts()),
-                false);
+                false,
+                RuleChanges.NONE);
         Set<String> members = new LinkedHashSet<>(challenge.honest());
         for (String account : challenge.accounts()) {
             if (!members.add(account)) {

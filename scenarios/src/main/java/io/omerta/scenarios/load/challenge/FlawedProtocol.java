@@ -11,13 +11,14 @@ import io.omerta.sim.network.plan.Flaw;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-/** The transactions with a scenario's changes and with planted flaws. */
-record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
-    static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE);
+/** The transactions with a scenario's changes and parameters, and with planted flaws. */
+record FlawedProtocol(ChangedTransactions base, Map<String, ProtocolParameters.Given> parameters)
+        implements Challenge.Protocol {
+    static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE, Map.of());
 
-    private record Version(ChangedTransactions base, List<Flaw.Patch> patches) {}
+    private record Version(
+            ChangedTransactions base, Map<String, ProtocolParameters.Given> parameters, List<Flaw.Patch> patches) {}
 
     private static final Map<Version, List<TransactionSpec>> COMPILED =
             Collections.synchronizedMap(new RecentlyUsed<>(16));
@@ -26,6 +27,7 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
     public List<TransactionSpec> with(List<Flaw> planted) {
         Version version = new Version(
                 base,
+                parameters,
                 planted.stream()
                         .distinct()
                         .flatMap(flaw -> flaw.patch().stream())
@@ -35,7 +37,7 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
 
     @Override
     public Challenge.Protocol unchanged() {
-        return SHIPPED;
+        return new FlawedProtocol(ChangedTransactions.NONE, parameters);
     }
 
     private static List<TransactionSpec> compile(Version version) {
@@ -47,7 +49,7 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
             changed = patched(ChangedTransactions.NONE, version.patches());
         }
         return ProtocolParameters.compile(
-                        ProtocolChanges.checked(changed), new TreeMap<>(), ShippedTransactions.values().length)
+                        ProtocolChanges.checked(changed), version.parameters(), ShippedTransactions.values().length)
                 .known();
     }
 

@@ -1,7 +1,9 @@
 package io.omerta.scenarios.load.challenge;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Script;
+import io.omerta.scenarios.load.session.RulesSchema;
 import io.omerta.sim.network.fuzz.FuzzSpec;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
@@ -56,6 +58,6 @@ public final class FuzzKinds implements WorkloadKinds {
                             "a fuzzed history needs " + FuzzSpec.NODES + " nodes, and the network has " + nodes,
                             "set network.nodes: " + FuzzSpec.NODES);
         }
-        return new FuzzSpec(fields.get(WITHOUT), fields.find(MOVES));
+        return new FuzzSpec(fields.get(WITHOUT), fields.find(MOVES), RuleSet.STANDARD.with(RulesSchema.given(fields)));
     }
 }

@@ -1,6 +1,11 @@
 package io.omerta.scenarios.load.challenge;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleChanges;
+import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.scenarios.load.session.ProtocolChanges;
+import io.omerta.scenarios.load.session.ProtocolParameters;
+import io.omerta.scenarios.load.session.RulesSchema;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Flaw;
@@ -18,6 +23,7 @@ import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.Span;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Declares an attack plan as a workload. The keys of its moves follow from {@link MoveKind}. */
@@ -52,7 +58,7 @@ public final class PlanKinds implements WorkloadKinds {
     private static final UnionSchema.Kind<PlanSpec> KIND = UnionSchema.Kind.of(
             "plan",
             "An attack plan against full nodes. The network needs the challenge's honest nodes and one more for the attacker.",
-            List.of(CHALLENGE, MOVES, WITHOUT, CHANGES),
+            List.of(CHALLENGE, MOVES, WITHOUT, ProtocolParameters.KEY, CHANGES),
             PlanKinds::bind);
 
     @Override
@@ -73,7 +79,16 @@ public final class PlanKinds implements WorkloadKinds {
 
     private static PlanSpec bind(Fields fields) {
         ProtocolChanges.Changed changed = fields.find(CHANGES);
-        Challenge challenge = fields.get(CHALLENGE).withFlaws(fields.get(WITHOUT));
+        RuleChanges rules = RulesSchema.given(fields);
+        if (rules.values().getOrDefault(ProtocolRule.MEMBER_TRUST, 0L) % TimeUnit.HOURS.toMillis(1) != 0) {
+            fields.problem(CHALLENGE, "a challenge needs rules.member_trust in whole hours", "for example 2 h");
+        }
+        Challenge challenge = fields.get(CHALLENGE)
+                .withFlaws(fields.get(WITHOUT))
+                .under(rules)
+                .withProtocol(new FlawedProtocol(
+                        changed == null ? ChangedTransactions.NONE : changed.changes(),
+                        ProtocolParameters.given(fields)));
 
         List<Placed> moves = fields.get(MOVES);
         Plan plan = new Plan(moves.stream().map(Placed::move).toList());
@@ -92,7 +107,6 @@ public final class PlanKinds implements WorkloadKinds {
                     "this challenge needs " + needed + " nodes, and the network has " + nodes,
                     "set network.nodes: " + needed);
         }
-        return new PlanSpec(
-                changed == null ? challenge : challenge.withProtocol(new FlawedProtocol(changed.changes())), plan);
+        return new PlanSpec(challenge, plan);
     }
 }

@@ -1,7 +1,7 @@
 package io.omerta.scenarios.load.challenge;
 
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Members;
-import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
@@ -23,7 +23,8 @@ final class RosterSchema {
 
     /** What the keys say, before the challenge's names are known. */
     record Given(String steward, @Nullable List<String> witnesses, List<String> admitted, int memberHours) {
-        static final Given USUAL = new Given(Challenge.nodeName(0), null, List.of(), TrustLimits.MEMBER_HOURS);
+        static final Given USUAL = new Given(Challenge.nodeName(0), null, List.of(), (int)
+                TimeUnit.MILLISECONDS.toHours(ProtocolRule.MEMBER_TRUST.standard()));
     }
 
     private static final Key<String> STEWARD = Key.withDefault(
@@ -44,7 +45,7 @@ final class RosterSchema {
     private static final Key<Long> MEMBER_TRUST = Key.withDefault(
             "member_trust",
             new QuantitySchema(Dimension.DURATION, 0, TimeUnit.DAYS.toNanos(365), false),
-            TrustLimits.MEMBER_HOURS + " h",
+            ProtocolRule.MEMBER_TRUST.text(ProtocolRule.MEMBER_TRUST.standard()),
             "VM time that a provider serves a listed member while its payments are not firm, in whole hours.");
 
     static final Key<Given> LEDGER = Key.optional(

@@ -1,6 +1,6 @@
 package io.omerta.scenarios.load.session;
 
-import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.fault.NodeSelector;
@@ -21,7 +21,6 @@ import io.omerta.sim.schema.Range;
 import io.omerta.sim.schema.UnionSchema;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /** Declares the club workload. */
 final class ClubSchema {
@@ -93,17 +92,14 @@ final class ClubSchema {
 
     private static final Key<Double> NEWCOMER_GRANT =
             chance("newcomer_grant", "0", "a newcomer is admitted with the founders' 100 cr, and so can be a witness");
-    private static final ClubSpec.Ledger USUAL_LEDGER =
-            new ClubSpec.Ledger(0, TrustLimits.MEMBER_HOURS * VirtualTime.HOUR, List.of());
+    private static final ClubSpec.Ledger USUAL_LEDGER = new ClubSpec.Ledger(0, RuleSet.STANDARD, List.of());
     private static final Key<ClubSpec.Ledger> LEDGER = Key.optional(
             "ledger",
             ObjectSchema.of(
                     "ledger settings",
                     List.of(NEWCOMER_GRANT, LedgerSchema.MEMBER_TRUST, LedgerSchema.WITHOUT),
                     fields -> new ClubSpec.Ledger(
-                            fields.get(NEWCOMER_GRANT),
-                            fields.get(LedgerSchema.MEMBER_TRUST),
-                            fields.get(LedgerSchema.WITHOUT))),
+                            fields.get(NEWCOMER_GRANT), LedgerSchema.rules(fields), fields.get(LedgerSchema.WITHOUT))),
             "the defaults of its keys",
             "Settings for the ledger.");
 
@@ -153,6 +149,7 @@ final class ClubSchema {
                                     MeteredSchema.GRACE,
                                     MeteredSchema.WITHOUT,
                                     MeteredSchema.VERSION,
+                                    ProtocolParameters.KEY,
                                     HARDSHIPS,
                                     LEDGER,
                                     FAULTY),
@@ -180,6 +177,7 @@ final class ClubSchema {
 
     private static ClubSpec bind(Fields fields) {
 
+        ClubSpec.Ledger ledger = Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER);
         return new ClubSpec(
                 fields.get(MEMBERS).intValue(),
                 fields.get(DAYS).intValue(),
@@ -195,11 +193,12 @@ final class ClubSchema {
                         fields.get(HANDOVER)),
                 fields.get(OWNERS_INTERVENE),
                 fields.get(FORMER_KEYS),
-                (int) (fields.get(MeteredSchema.GRACE) / VirtualTime.DAY),
+                MeteredSchema.graceDays(fields),
                 fields.get(MeteredSchema.WITHOUT),
-                ProtocolParameters.compile(null, new TreeMap<>(), ProtocolChanges.TRANSACTIONS.size()),
+                ProtocolParameters.compile(null, ProtocolParameters.given(fields), ProtocolChanges.TRANSACTIONS.size()),
                 Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE),
-                Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER),
+                new ClubSpec.Ledger(
+                        ledger.newcomerGrant(), ledger.rules().with(RulesSchema.given(fields)), ledger.without()),
                 fields.get(FAULTY));
     }
 }

@@ -1,8 +1,9 @@
 package io.omerta.scenarios.load.session;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Rule;
-import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
@@ -29,7 +30,7 @@ public final class LedgerSchema {
     public static final Key<Long> MEMBER_TRUST = Key.withDefault(
             "member_trust",
             new QuantitySchema(Dimension.DURATION, 0, 365 * VirtualTime.DAY, false),
-            TrustLimits.MEMBER_HOURS + " h",
+            ProtocolRule.MEMBER_TRUST.text(ProtocolRule.MEMBER_TRUST.standard()),
             "VM time that a provider serves a listed member while its payments are not firm.");
 
     private static final Key<String> STEWARD = Key.optional(
@@ -73,7 +74,7 @@ public final class LedgerSchema {
                                     fields.find(STEWARD),
                                     fields.find(WITNESSES),
                                     fields.get(ADMITTED),
-                                    fields.get(MEMBER_TRUST),
+                                    rules(fields),
                                     fields.get(WITHOUT),
                                     fields.get(BACKUPS)))
                     .checking(LedgerSchema::checkWitnesses),
@@ -81,6 +82,11 @@ public final class LedgerSchema {
             "Settings for the ledger.");
 
     private LedgerSchema() {}
+
+    /** The standard rules with the value of {@link #MEMBER_TRUST}. */
+    static RuleSet rules(Fields ledger) {
+        return RuleSet.STANDARD.with(ProtocolRule.MEMBER_TRUST, ledger.get(MEMBER_TRUST) / VirtualTime.MILLISECOND);
+    }
 
     private static void checkWitnesses(Fields fields) {
         NodeSelector witnesses = fields.find(WITNESSES);

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.load.session;
 
 import io.omerta.protocol.money.MoneyRule;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.rules.Grace;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
@@ -21,6 +21,7 @@ import io.omerta.sim.schema.QuantitySchema;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the members of a network, their locks and their machines. */
@@ -55,10 +56,10 @@ public final class MeteredSchema {
             "Time from the start of a lock to the end of service; at most a day.");
     static final Key<Long> GRACE = Key.withDefault(
             "grace",
-            new QuantitySchema(Dimension.DURATION, 0, MoneyTerms.GRACE_DAYS_MAX * VirtualTime.DAY, false),
-            MoneyTerms.GRACE_DAYS + " d",
+            new QuantitySchema(Dimension.DURATION, 0, Grace.DAYS_MAX * VirtualTime.DAY, false),
+            Grace.DAYS + " d",
             "Grace period: for how many whole days after the end of a lock its payments are still confirmed. At least "
-                    + Network.GRACE_DAYS_MIN + " d.");
+                    + Grace.DAYS_MIN + " d.");
     private static final Key<List<String>> REQUIRED = Key.withDefault(
             "required_properties",
             new ListSchema<>(
@@ -166,9 +167,17 @@ public final class MeteredSchema {
                 rules,
                 fields.find(MACHINES),
                 fields.find(JobSchema.JOB),
-                (int) (fields.get(GRACE) / VirtualTime.DAY),
+                graceDays(fields),
                 MembersSchema.bind(fields),
                 fields.get(REQUIRED));
+    }
+
+    /** Of the scenario's rules, or else of {@link #GRACE}. */
+    static int graceDays(Fields fields) {
+        long millis = RulesSchema.given(fields)
+                .values()
+                .getOrDefault(ProtocolRule.GRACE, fields.get(GRACE) / VirtualTime.MILLISECOND);
+        return (int) TimeUnit.MILLISECONDS.toDays(millis);
     }
 
     static void checkGrace(Fields fields) {
@@ -177,11 +186,11 @@ public final class MeteredSchema {
             return;
         }
         long days = nanos / VirtualTime.DAY;
-        if (days < Network.GRACE_DAYS_MIN) {
+        if (days < Grace.DAYS_MIN) {
             fields.problem(
                     GRACE,
-                    "the grace period is at least " + Network.GRACE_DAYS_MIN + " days",
-                    "write " + Network.GRACE_DAYS_MIN + " d or more, or remove it");
+                    "the grace period is at least " + Grace.DAYS_MIN + " days",
+                    "write " + Grace.DAYS_MIN + " d or more, or remove it");
         } else if (nanos % VirtualTime.DAY != 0) {
             fields.problem(
                     GRACE,

@@ -10,6 +10,8 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
 import io.omerta.sim.schema.EitherSchema.Shape;
+import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.MapSchema;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.NumberSchema;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +38,32 @@ public final class ProtocolParameters {
      *
      * @param text a number; of milliseconds if it is a duration
      */
-    record Given(String text, boolean isDuration) {}
+    public record Given(String text, boolean isDuration) {}
 
     private static final SchemaNode<Given> VALUE = new EitherSchema<>(List.of(
             new Form<>(Shape.NUMBER, new NumberSchema(Range.atLeast(0)).map(ProtocolParameters::number)),
             new Form<>(Shape.TEXT, QuantitySchema.durationAtLeast(0).refine(ProtocolParameters::duration))));
 
-    static final SchemaNode<Map<String, Given>> SCHEMA =
-            new MapSchema<>(Names.Kind.PARAMETER, "RECEIPT_EVERY", VALUE).refine(ProtocolParameters::check);
+    public static final String PATH = "workload.parameters";
+
+    public static final Key<Map<String, Given>> KEY = Key.optional(
+            "parameters",
+            new MapSchema<>(Names.Kind.PARAMETER, "RECEIPT_EVERY", VALUE).refine(ProtocolParameters::check),
+            "as in the protocol files",
+            "Overrides for transaction parameters, by name.");
 
     private ProtocolParameters() {}
+
+    /** What a workload's {@link #KEY} and the scenario's rules set. */
+    public static Map<String, Given> given(Fields workload) {
+        Map<String, Given> given = new TreeMap<>(Objects.requireNonNullElse(workload.find(KEY), Map.of()));
+        RulesSchema.given(workload).values().forEach((rule, millis) -> {
+            if (rule.isParameter()) {
+                given.put(rule.name(), new Given(Long.toString(millis), true));
+            }
+        });
+        return given;
+    }
 
     private static List<ProtocolModel> models() {
         return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();

@@ -31,7 +31,6 @@ import io.omerta.sim.schema.Range;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.UnionSchema;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -136,11 +135,6 @@ public final class SessionsSchema {
             "simulation",
             "How peers sign: by keyed hashes that nobody in the simulation can forge, or with ed25519 as live nodes do."
                     + " Unverified is a control: signatures are not checked.");
-    private static final Key<Map<String, ProtocolParameters.Given>> PARAMETERS = Key.optional(
-            "parameters",
-            ProtocolParameters.SCHEMA,
-            "as in the protocol files",
-            "Overrides for transaction parameters, by name.");
     private static final Key<ProtocolChanges.Changed> CHANGES = Key.optional(
             "changes",
             ProtocolChanges.SCHEMA,
@@ -267,7 +261,7 @@ public final class SessionsSchema {
                                     REACH,
                                     SESSION_DURATION,
                                     SIGNER,
-                                    PARAMETERS,
+                                    ProtocolParameters.KEY,
                                     CHANGES,
                                     FAULTY,
                                     CHECK_ONE_IN,
@@ -321,9 +315,9 @@ public final class SessionsSchema {
     }
 
     private static SessionsSpec bind(Fields fields) {
-        Map<String, ProtocolParameters.Given> parameters = fields.find(PARAMETERS);
+
         Reach reach = fields.get(REACH);
-        Map<String, ProtocolParameters.Given> given = parameters == null ? new LinkedHashMap<>() : parameters;
+        Map<String, ProtocolParameters.Given> given = ProtocolParameters.given(fields);
 
         SessionProtocol protocol = ProtocolParameters.compile(fields.find(CHANGES), given, transactions(reach));
         List<Faulty> faulty = new ArrayList<>();
@@ -360,6 +354,7 @@ public final class SessionsSchema {
                 fields.get(DELIVERY),
                 new SessionsSpec.Daily(fields.get(PER_DAY), fields.get(DAYS).intValue()),
                 fields.get(MeteredSchema.METERED),
-                Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL));
+                Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL)
+                        .with(RulesSchema.given(fields)));
     }
 }

@@ -65,7 +65,8 @@ final class ComplaintGossip {
 
     Complaints of(Identity member) {
         return books.computeIfAbsent(
-                member, unknown -> new Complaints(member.id, new Unsigned(member.id), admissions::isListed));
+                member,
+                unknown -> new Complaints(ledger.rules(), member.id, new Unsigned(member.id), admissions::isListed));
     }
 
     boolean complain(Identity member, PeerId provider) {
@@ -132,8 +133,9 @@ final class ComplaintGossip {
             missing.stream()
                     .filter(number -> linksOf(number).intersects(tellers))
                     .forEach(hearers::set);
-            hearers.stream().forEach(number -> of((Identity) ledger.accounts().get(number))
-                    .take(spread.list));
+            hearers.stream()
+                    .forEach(number ->
+                            of((Identity) ledger.accounts().get(number)).take(spread.list));
             spread.holders.or(hearers);
             if (!hearers.isEmpty() && !hearers.equals(missing)) {
                 start(spread);

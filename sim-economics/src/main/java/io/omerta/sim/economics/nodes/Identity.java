@@ -25,7 +25,7 @@ final class Identity extends Holder implements Offer {
 
     final RandomStream sizes;
     final RandomStream outages;
-    final Spending spending = new Spending();
+    final Spending spending;
     final ArrayList<Identity> neighbours = new ArrayList<>(0);
     final List<Identity> avoided = new ArrayList<>(0);
     Belief belief;
@@ -82,6 +82,7 @@ final class Identity extends Holder implements Offer {
         this.group = group;
         this.joinedDay = joinedDay;
         this.trader = trader;
+        this.spending = new Spending(terms.rules());
         this.belief = new Belief(terms, 0);
         this.random = streams.stream("decisions");
         this.jobs = streams.stream("jobs");

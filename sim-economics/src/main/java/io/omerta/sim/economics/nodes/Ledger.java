@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.peer.v3.Balances;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -61,9 +62,10 @@ final class Ledger {
 
     Ledger(EventKernel kernel, NodesStudy.Rules rules, long grantMicros, RandomStream random) {
         this.kernel = kernel;
-        MoneyTerms locks = MoneyTerms.ofGrace((long) rules.graceDays() * MoneyTerms.DAY);
-        this.network = new Network(hash(-1), locks, LedgerTerms.STANDARD);
-        this.providers = new Providers(this, rules.memberTrustSeconds());
+
+        this.network =
+                new Network(hash(-1), MoneyTerms.of(rules.protocol()), LedgerTerms.of(rules.protocol(), List.of()));
+        this.providers = new Providers(this);
         this.history = new History(new PlainStore(), network.ledger(), Stewardship.founding(grantMicros), providers);
         this.stewardship = new Stewardship(this, random);
     }
@@ -191,6 +193,10 @@ final class Ledger {
 
     MoneyTerms terms() {
         return network.locks();
+    }
+
+    RuleSet rules() {
+        return terms().rules();
     }
 
     Settled settled() {

@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.risk.ComplaintList.Complaint;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Board;
 import io.omerta.sim.economics.nodes.api.Market;
@@ -20,6 +21,11 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
     @Override
     public long grantMicros() {
         return economy.issuance.grantMicros();
+    }
+
+    @Override
+    public RuleSet rules() {
+        return economy.ledger.rules();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.v3.node.TrustLimits;
-import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.rules.Grace;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleChanges;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.economics.nodes.api.Days;
 import io.omerta.sim.economics.nodes.api.SupplyKinds;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
@@ -108,13 +110,13 @@ public final class NodesSchema implements StudyKinds {
             "Share of days on which a seller's availability follows a draw common to all. Sellers of equal availability are correlated by its square.");
     private static final Key<Integer> GRACE = Key.withDefault(
             "grace",
-            Days.between(Network.GRACE_DAYS_MIN, MoneyTerms.GRACE_DAYS_MAX),
-            MoneyTerms.GRACE_DAYS + " d",
+            Days.between(Grace.DAYS_MIN, Grace.DAYS_MAX),
+            Grace.DAYS + " d",
             "The network's grace period for claims.");
     private static final Key<Long> MEMBER_TRUST = Key.withDefault(
             "member_trust",
             new QuantitySchema(Dimension.DURATION, 0, 10_000 * VirtualTime.HOUR, false),
-            TrustLimits.MEMBER_HOURS + " h",
+            ProtocolRule.MEMBER_TRUST.text(ProtocolRule.MEMBER_TRUST.standard()),
             "The service, at its configured price, for which a provider trusts each listed member while nothing becomes firm.");
     private static final Key<Boolean> PREPAID = Key.withDefault(
             "prepaid",
@@ -169,8 +171,10 @@ public final class NodesSchema implements StudyKinds {
                         fields.get(ENERGY),
                         fields.get(HOME_CAPITAL) * fields.get(CLOUD).capitalDollars()),
                 new NodesStudy.Rules(
-                        fields.get(GRACE),
-                        fields.get(MEMBER_TRUST) / VirtualTime.SECOND,
+                        RuleSet.STANDARD
+                                .with(ProtocolRule.GRACE, 1_000L * MoneyTerms.DAY * fields.get(GRACE))
+                                .with(ProtocolRule.MEMBER_TRUST, fields.get(MEMBER_TRUST) / VirtualTime.MILLISECOND)
+                                .with(fields.reading().names().shared(RuleChanges.class, RuleChanges.NONE)),
                         fields.get(PREPAID),
                         Objects.requireNonNullElse(fields.find(Detail.KEY), List.of())),
                 fields.get(NEIGHBOURS).intValue(),
@@ -189,11 +193,13 @@ public final class NodesSchema implements StudyKinds {
     }
 
     private static void checkDetails(Fields fields, NodesStudy.Rules rules) {
-        rules.details().stream().filter(Detail::isOfLiveNodes).forEach(detail -> fields.reading()
-                .notes()
-                .unused(
-                        "the detail " + ChoiceSchema.word(detail),
-                        "members always behave as live nodes do; remove it"));
+        rules.details().stream()
+                .filter(Detail::isOfLiveNodes)
+                .forEach(detail -> fields.reading()
+                        .notes()
+                        .unused(
+                                "the detail " + ChoiceSchema.word(detail),
+                                "members always behave as live nodes do; remove it"));
     }
 
     private static void checkGroups(Fields fields, NodesStudy study) {

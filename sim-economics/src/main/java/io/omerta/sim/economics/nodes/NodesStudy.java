@@ -1,6 +1,10 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.rules.Ruled;
+import io.omerta.protocol.rules.Scope;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
 import io.omerta.sim.economics.nodes.api.Team;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
@@ -33,7 +37,7 @@ record NodesStudy(
         double sharedOutages,
         @Nullable Long sessionNanos,
         Admissions.Spec admission)
-        implements EconomicStudy, TradingStudy {
+        implements EconomicStudy, TradingStudy, Ruled {
     /** A lock lasts at most a day, including {@link Ledger#SLACK_SECONDS}. */
     static final long SESSION_HOURS_MAX = 21;
 
@@ -43,7 +47,11 @@ record NodesStudy(
     /** What a served hour costs a member. */
     record Costs(double energyDollars, double capitalDollars) {}
 
-    record Rules(int graceDays, long memberTrustSeconds, boolean isPrepaid, List<Detail> details) {}
+    record Rules(RuleSet protocol, boolean isPrepaid, List<Detail> details) {
+        int graceDays() {
+            return (int) (protocol.seconds(ProtocolRule.GRACE) / MoneyTerms.DAY);
+        }
+    }
 
     /** A job at a given time, between founders by their numbers. */
     record ListedJob(long atNanos, int consumer, @Nullable Long provider, double hours) {}
@@ -61,6 +69,16 @@ record NodesStudy(
     @Override
     public String type() {
         return "nodes";
+    }
+
+    @Override
+    public Scope scope() {
+        return Scope.ECONOMY;
+    }
+
+    @Override
+    public RuleSet ruleSet() {
+        return rules.protocol();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.sim.economics.nodes.api.Trader;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.random.RandomStream;
@@ -107,7 +107,8 @@ final class Population {
                     .filter(anchor -> anchor != newcomer)
                     .distinct()
                     .limit(anchors)
-                    .forEach(anchor -> newcomer.belief.deal(anchor.id, Anchors.INTRODUCED_MICROS, ledger.nowSeconds()));
+                    .forEach(anchor -> newcomer.belief.deal(
+                            anchor.id, ledger.rules().get(ProtocolRule.INTRODUCED_TRUST), ledger.nowSeconds()));
         }
     }
 

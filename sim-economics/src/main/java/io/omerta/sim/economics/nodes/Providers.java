@@ -2,9 +2,8 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.RiskAccount;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -29,7 +28,7 @@ final class Providers implements History.Observer {
     private record Sale(MoneyLock lock, Provider policy) {}
 
     private final Ledger ledger;
-    private final long memberTrustSeconds;
+
     private final Map<Identity, Seller> sellers = new LinkedHashMap<>();
     private final Map<Hash, Sale> sales = new LinkedHashMap<>();
 
@@ -38,9 +37,8 @@ final class Providers implements History.Observer {
 
     private long limitsReached;
 
-    Providers(Ledger ledger, long memberTrustSeconds) {
+    Providers(Ledger ledger) {
         this.ledger = ledger;
-        this.memberTrustSeconds = memberTrustSeconds;
     }
 
     long limitsReached() {
@@ -60,7 +58,7 @@ final class Providers implements History.Observer {
 
     private Seller seller(Identity provider) {
         RiskAccount account = new RiskAccount(provider.belief, RiskAccount.Changes.NONE);
-        long memberMicros = Price.ofSeconds(memberTrustSeconds, provider.configuredMicros(1), MoneyTerms.AMOUNT_MAX);
+        long memberMicros = TrustLimits.ofAdmission(ledger.rules(), provider.configuredMicros(1));
         Provider policy = new Provider(
                 provider.id,
                 ledger.network(),
@@ -76,7 +74,7 @@ final class Providers implements History.Observer {
     Beginning offer(Session session, MoneyLock draft) {
         Provider policy = policy(session);
         boolean hasQuorum = ledger.stewardship().hasQuorum();
-        long micros = hasQuorum ? Provider.unpaidMicros(draft) : draft.amountMicros();
+        long micros = hasQuorum ? Provider.unpaidMicros(ledger.rules(), draft) : draft.amountMicros();
         Service service = policy.wouldServe(draft, micros, nowMillis());
         if (hasQuorum && !(service instanceof Service.Serve)) {
             makeFirm(policy);
@@ -94,7 +92,7 @@ final class Providers implements History.Observer {
         Provider policy = policy(session);
         sales.put(lock.id(), new Sale(lock, policy));
         watched.add(policy);
-        long wait = beginning == Beginning.SOON ? Beginning.RIVAL_WAIT_SECONDS : 0;
+        long wait = beginning == Beginning.SOON ? ledger.rules().seconds(ProtocolRule.RIVAL_WAIT) : 0;
         Service service = policy.serve(lock.id(), lock.amountMicros(), nowMillis());
         if (!(service instanceof Service.Serve)) {
             makeFirm(policy);
@@ -119,7 +117,7 @@ final class Providers implements History.Observer {
         watched.add(policy(session));
     }
 
-    /** Lets providers release what has become firm, or has counted for 14 days. */
+    /** Lets providers release what has become firm, or has counted for long enough. */
     void review() {
         for (Provider policy : List.copyOf(watched)) {
             if (policy.act(nowMillis()) == Long.MAX_VALUE) {

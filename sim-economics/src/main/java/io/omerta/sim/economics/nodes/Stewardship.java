@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stewardship {
     private static final PeerId STEWARD = PeerId.of(Ledger.hash(-1).toByteArray());
-    private static final int SILENT_DAYS = (int) (WitnessChoice.SILENT_MILLIS / 1_000 / MoneyTerms.DAY);
 
     private final Ledger ledger;
     private final History history;
@@ -105,12 +105,13 @@ final class Stewardship {
     }
 
     /**
-     * The owner does what {@code omerta node status} proposes: it replaces a witness that has been silent for 14 days, and never chooses
+     * The owner does what {@code omerta node status} proposes: it replaces a witness that has been silent for too long, and never chooses
      * it again.
      */
     private void appoint(int day) {
+        long silentDays = ledger.rules().seconds(ProtocolRule.WITNESS_SILENCE) / MoneyTerms.DAY;
         List<Identity> silent = lastHeard.keySet().stream()
-                .filter(witness -> day - Objects.requireNonNull(lastHeard.get(witness)) > SILENT_DAYS)
+                .filter(witness -> day - Objects.requireNonNull(lastHeard.get(witness)) > silentDays)
                 .toList();
         silent.forEach(witness -> removed.add(witness.id));
         List<PeerId> present = history.members().witnesses();

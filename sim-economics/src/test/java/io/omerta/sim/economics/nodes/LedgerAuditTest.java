@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
@@ -18,7 +19,7 @@ class LedgerAuditTest {
 
     private final Ledger ledger = new Ledger(
             new PrimitiveKernel(QueueKind.HEAP),
-            new NodesStudy.Rules(14, 0, false, List.of()),
+            new NodesStudy.Rules(RuleSet.STANDARD, false, List.of()),
             0,
             new RandomStreams(1).stream("witnesses"));
     private final Holder payer = ledger.open(Holder::new);

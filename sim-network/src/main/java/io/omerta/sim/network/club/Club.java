@@ -3,7 +3,8 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
@@ -27,10 +28,8 @@ final class Club {
     static final long GRANT_MICROS = 100_000_000;
     static final long RATE_MICROS = 6_000_000;
 
-    /** The fee of an entry, and the ten that an account keeps. */
-    static final long CHARGE_MICROS = 11 * LedgerTerms.STANDARD.feeMicros();
-
     final ClubSpec spec;
+    final RuleSet rules;
     final ClubPlan plan;
     final Network network;
     final Identities identities;
@@ -46,6 +45,7 @@ final class Club {
     /** @param wake takes each minute on the agenda */
     Club(ClubSpec spec, Network network, RandomStreams streams, WorldListener listener, IntConsumer wake) {
         this.spec = spec;
+        this.rules = spec.ruleSet();
         this.network = network;
         this.plan = new ClubPlan(spec, network.nodes(), streams);
         this.attackers = new ClubAttackers(spec, plan, network.population(), streams);
@@ -66,6 +66,11 @@ final class Club {
         this.trade = new ClubTrade(this);
         this.keys = new ClubKeys(this);
         this.nodes = new FullNodes(network, new ClubParticipants(this).world(), listener);
+    }
+
+    /** The fee of an entry, and the ten that an account keeps. */
+    long chargeMicros() {
+        return 11 * rules.get(ProtocolRule.FEE);
     }
 
     Member member(int node) {
@@ -126,7 +131,7 @@ final class Club {
 
     /** What a provider trusts a listed member for. */
     long memberTrustMicros() {
-        return spec.ledger().memberTrustNanos() / VirtualTime.SECOND * RATE_MICROS / MoneyTerms.HOUR;
+        return rules.seconds(ProtocolRule.MEMBER_TRUST) * RATE_MICROS / MoneyTerms.HOUR;
     }
 
     long clockSeconds(long timeNanos) {

@@ -93,9 +93,9 @@ final class ClubAudit {
                 membership.conclude();
             }
             staying.stream()
-                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > Club.CHARGE_MICROS)
+                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > club.chargeMicros())
                     .forEach(member ->
-                            unspent.put(member, new Spending(now.balanceMicros(member) - Club.CHARGE_MICROS)));
+                            unspent.put(member, new Spending(now.balanceMicros(member) - club.chargeMicros())));
         }
     }
 

@@ -62,10 +62,8 @@ final class ClubParticipants implements Participants {
         Verifier verifier = club.identities.verifier();
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         spec.without().forEach(rules::remove);
-        MoneyTerms locks =
-                MoneyTerms.ofGrace((long) spec.graceDays() * MoneyTerms.DAY).with(rules);
-        LedgerTerms ledger =
-                new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), spec.ledger().without());
+        MoneyTerms locks = MoneyTerms.of(club.rules).with(rules);
+        LedgerTerms ledger = LedgerTerms.of(club.rules, spec.ledger().without());
         return new World.Rules(
                 new Reader(
                         new io.omerta.protocol.v3.statement.Network(Hash.of(new byte[Hash.BYTES]), locks, ledger),

@@ -1,6 +1,11 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.rules.Ruled;
+import io.omerta.protocol.rules.Scope;
+import io.omerta.protocol.transaction.TransactionRules;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.behaviour.Behaviour;
@@ -10,6 +15,7 @@ import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A small network of full nodes, drawn anew for each replication from the daily hours and mishaps of its members.
@@ -37,7 +43,7 @@ public record ClubSpec(
         Hardships hardships,
         Ledger ledger,
         List<Faulty> faulty)
-        implements ModelledWorkload {
+        implements ModelledWorkload, Ruled {
     /** All running members are neighbours, so the work grows with the square of their number. */
     public static final int MEMBERS_MAX = 50;
 
@@ -72,10 +78,10 @@ public record ClubSpec(
      * The settings of the ledger.
      *
      * @param newcomerGrant the probability that a newcomer is admitted with the founders' grant
-     * @param memberTrustNanos of VM time for which a provider trusts a listed member
+     * @param rules as far as they do not come from the transactions
      * @param without defences that are off, for controls
      */
-    public record Ledger(double newcomerGrant, long memberTrustNanos, List<Rule> without) {
+    public record Ledger(double newcomerGrant, RuleSet rules, List<Rule> without) {
         public Ledger {
             without = List.copyOf(without);
         }
@@ -113,6 +119,17 @@ public record ClubSpec(
                 hardships,
                 ledger,
                 faulty);
+    }
+
+    @Override
+    public Scope scope() {
+        return Scope.CLUB;
+    }
+
+    @Override
+    public RuleSet ruleSet() {
+        return TransactionRules.of(
+                ledger.rules().with(ProtocolRule.GRACE, TimeUnit.DAYS.toMillis(graceDays)), protocol.known());
     }
 
     @Override

@@ -87,13 +87,13 @@ final class ClubTrade {
         if (club.attackers.behaviour(member, club.nowNanos()) != null) {
             return Long.MAX_VALUE;
         }
-        long micros = grantMicros(member) - Club.CHARGE_MICROS;
+        long micros = grantMicros(member) - club.chargeMicros();
         for (Deal deal : deals.values()) {
             boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
             if (deal.provider == member && isOld) {
                 micros += deal.earnedMicros;
             } else if (deal.consumer == member && (deal.lock != null || deal.obstacle.isEmpty())) {
-                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + Club.CHARGE_MICROS;
+                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + club.chargeMicros();
             }
         }
         return micros;

@@ -56,7 +56,8 @@ final class FuzzModel implements ReplicationModel, WatchedLedgers, Spectator, Le
     @Override
     public void start() {
         kernel.scheduleControl(0, "the history begins", () -> {
-            Fuzzer.Result whole = Fuzzer.run(context.streams().seed(), spec.without(), spec.moves(), this);
+            Fuzzer.Result whole =
+                    Fuzzer.run(context.streams().seed(), spec.ruleSet(), spec.without(), spec.moves(), this);
             kernel.scheduleControl(nowNanos(), "the history ends with " + whole.counts(), () -> result = whole);
         });
     }

@@ -1,5 +1,8 @@
 package io.omerta.sim.network.fuzz;
 
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.rules.Ruled;
+import io.omerta.protocol.rules.Scope;
 import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.protocol.v3.fuzz.Fuzzer;
 import io.omerta.protocol.v3.fuzz.Script;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param moves those that stay, or null for all
  */
-public record FuzzSpec(List<Control> without, @Nullable List<Script.Move> moves) implements ModelledWorkload {
+public record FuzzSpec(List<Control> without, @Nullable List<Script.Move> moves, RuleSet ruleSet)
+        implements ModelledWorkload, Ruled {
     public static final String TYPE = "fuzz";
 
     /** A playback has a column for each member, and one for the moves. */
@@ -23,6 +27,11 @@ public record FuzzSpec(List<Control> without, @Nullable List<Script.Move> moves)
     @Override
     public String type() {
         return TYPE;
+    }
+
+    @Override
+    public Scope scope() {
+        return Scope.FUZZ;
     }
 
     @Override

@@ -1,9 +1,15 @@
 package io.omerta.sim.network.plan;
 
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleChanges;
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.transaction.TransactionRules;
 import io.omerta.sim.network.region.NetworkPreset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +20,7 @@ import java.util.stream.Stream;
  * @param flaws the flaws of the benchmark that are tried in this challenge
  * @param planted the flaws in force; none for the unchanged rules
  * @param timesOutcomes whether a move's outcome lists what became of it over time, for attackers that read it
+ * @param changes the rules that a scenario has set
  */
 public record Challenge(
         String name,
@@ -25,7 +32,8 @@ public record Challenge(
         List<Flaw> planted,
         Protocol protocol,
         Roster roster,
-        boolean timesOutcomes) {
+        boolean timesOutcomes,
+        RuleChanges changes) {
 
     /**
      * The honest nodes. They are all neighbours, and each provides one VM at a time.
@@ -49,6 +57,20 @@ public record Challenge(
         public World {
             offline = List.copyOf(offline);
             meters = List.copyOf(meters);
+        }
+
+        World withGrace(long seconds) {
+            return new World(
+                    nodes,
+                    balanceMicros,
+                    rateMicros,
+                    trustMicros,
+                    allowanceMicros,
+                    seconds,
+                    offline,
+                    interruptsRentals,
+                    meters,
+                    preset);
         }
 
         /** The end of the offline period that a node is in; the time itself if it is in none. */
@@ -149,15 +171,46 @@ public record Challenge(
 
     /** The same challenge with exactly these flaws in force. */
     public Challenge withFlaws(List<Flaw> others) {
-        return new Challenge(name, title, world, means, bound, flaws, others, protocol, roster, timesOutcomes);
+        return new Challenge(name, title, world, means, bound, flaws, others, protocol, roster, timesOutcomes, changes);
     }
 
     public Challenge withProtocol(Protocol other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, other, roster, timesOutcomes);
+        return new Challenge(name, title, world, means, bound, flaws, planted, other, roster, timesOutcomes, changes);
     }
 
     public Challenge withTimedOutcomes(boolean whether) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, roster, whether);
+        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, roster, whether, changes);
+    }
+
+    /** The same under a scenario's rules, which replace its own grace period and trust in members. */
+    public Challenge under(RuleChanges others) {
+        RuleSet rules = ownRules().with(others);
+        Roster listed = new Roster(roster.witnesses(), roster.admitted(), (int)
+                (rules.seconds(ProtocolRule.MEMBER_TRUST) / MoneyTerms.HOUR));
+        return new Challenge(
+                name,
+                title,
+                world.withGrace(rules.seconds(ProtocolRule.GRACE)),
+                means,
+                bound,
+                flaws,
+                planted,
+                protocol,
+                listed,
+                timesOutcomes,
+                others);
+    }
+
+    /** What its nodes run. */
+    public RuleSet ruleSet() {
+        return TransactionRules.of(ownRules(), protocol.with(planted));
+    }
+
+    private RuleSet ownRules() {
+        return RuleSet.STANDARD
+                .with(changes)
+                .with(ProtocolRule.GRACE, TimeUnit.SECONDS.toMillis(world.graceSeconds()))
+                .with(ProtocolRule.MEMBER_TRUST, TimeUnit.HOURS.toMillis(roster.memberHours()));
     }
 
     /** The members on the list: the honest nodes, and the attacker's identities that were admitted. */
@@ -213,6 +266,9 @@ public record Challenge(
                     + String.join(", ", world.meters()) + ".");
         }
         lines.add(roster.text());
+        changes.values()
+                .forEach((rule, value) ->
+                        lines.add("The rule " + rule.key() + " is " + rule.text(value) + " here. " + rule.reason()));
         lines.add("Your identities: "
                 + means.accounts().stream()
                         .map(account -> account.name() + " (" + Units.credits(account.moneyMicros())

@@ -47,8 +47,7 @@ final class Acquaintances {
         }
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         rules.removeAll(spec.metered().without());
-        this.terms = MoneyTerms.ofGrace((long) spec.metered().graceDays() * MoneyTerms.DAY)
-                .with(rules);
+        this.terms = MoneyTerms.of(spec.ruleSet()).with(rules);
         for (int node = 0; node < population.nodes(); node++) {
             List<Integer> partners = neighbours(overlay, node);
             partners.addAll(population.isConsumer(node) ? population.providersOf(node) : List.of());
@@ -77,6 +76,7 @@ final class Acquaintances {
 
     private SortedMap<PeerId, Long> introductions(int node) {
         return Anchors.introductions(
+                terms.rules(),
                 population.peer(node),
                 grants,
                 members.isOriginal(node) ? List.of() : List.of(population.peer(members.inviter(node))));

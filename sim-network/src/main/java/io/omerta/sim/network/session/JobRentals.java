@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.job.JobEvent;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.rental.Notice;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.Hash;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Rents, renews and pays for a simulated job's VMs, one per provider. Locks follow each other in an account, so they are made in turn. */
 final class JobRentals {
-    /** A provider may be paid so far ahead, which must fit a spending limit too. */
-    private static final long AHEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final String NO_MONEY = "the balance does not cover a lock";
 
@@ -72,7 +71,9 @@ final class JobRentals {
         this.listener = listener;
         this.prefix = order.number() + ".vm";
         this.amountMicros = spec.arrivals().amountMicros();
-        this.marginNanos = order.job().rules().microsMax() < Long.MAX_VALUE ? AHEAD_NANOS : 0;
+        this.marginNanos = order.job().rules().microsMax() < Long.MAX_VALUE
+                ? TimeUnit.MILLISECONDS.toNanos(world.rules().get(ProtocolRule.AHEAD_MAX))
+                : 0;
     }
 
     /** How long one lock lasts, in time or in money. */

@@ -9,6 +9,7 @@ import io.omerta.protocol.job.Scheduler;
 import io.omerta.protocol.job.TaskState;
 import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
@@ -83,14 +84,17 @@ final class JobRun {
         this.rentals = new JobRentals(world, account, order, metrics, new RentalNews());
         this.work = new JobWork(order.job, machines, world.providers(), metrics, stream(streams, "job.work"));
         this.settings = settings(
-                order.job, rentals.lockNanos(), stream(streams, "job.verify").nextLong());
+                world.rules(),
+                order.job,
+                rentals.lockNanos(),
+                stream(streams, "job.verify").nextLong());
     }
 
     private RandomStream stream(RandomStreams streams, String purpose) {
         return order.number == 0 ? streams.stream(purpose) : streams.stream(purpose + ".others", order.number);
     }
 
-    private static JobSettings settings(Job job, long lockNanos, long seed) {
+    private static JobSettings settings(RuleSet protocol, Job job, long lockNanos, long seed) {
         JobRules rules = job.rules();
         List<Option> options = Stream.of(Option.values())
                 .filter(option -> switch (option) {
@@ -112,7 +116,8 @@ final class JobRun {
                 rules.verifyShare(),
                 seed,
                 JobSettings.TICK_MILLIS,
-                options);
+                options,
+                protocol);
     }
 
     private final class RentalNews implements JobRentals.Listener {

@@ -44,8 +44,8 @@ final class SimulatedJobs {
         JobTimers timers = new JobTimers(network.kernel());
         List<Integer> known = population.providersOf(network.population().indexOf(first.consumer()));
         JobProviders kinds = new JobProviders(known, first.badProviders(), streams);
-        this.world =
-                new JobWorld(spec, network, owners, machines, reach, timers, kinds, new JobPlaces(sharing, timers));
+        this.world = new JobWorld(
+                spec, spec.ruleSet(), network, owners, machines, reach, timers, kinds, new JobPlaces(sharing, timers));
         this.streams = streams;
         this.isShared = !sharing.others().isEmpty()
                 || sharing.lentNanos() > 0

@@ -3,6 +3,7 @@ package io.omerta.sim.network.club;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.random.RandomStream;
@@ -34,7 +35,7 @@ class ClubPlanTest {
                         List.of(),
                         new SessionProtocol(List.of(), 0, ChangedTransactions.NONE),
                         hardships,
-                        new ClubSpec.Ledger(0, 0, List.of()),
+                        new ClubSpec.Ledger(0, RuleSet.STANDARD, List.of()),
                         List.of()),
                 nodes,
                 new RandomStreams(seed));

@@ -142,7 +142,9 @@ public record OfferTerms(
 
     /** The price of a running VM's next session. */
     public long renewalMicros(MachineSize vm, long lastMicros) {
-        return scale.isPresent() ? BalancePrice.renewalMicros(lastMicros, price.microsFor(vm)) : price.microsFor(vm);
+        return scale.isPresent()
+                ? BalancePrice.renewalMicros(scale.get().rules(), lastMicros, price.microsFor(vm))
+                : price.microsFor(vm);
     }
 
     /** What the node offers itself: any image, free, and whatever the hour, battery or load. */

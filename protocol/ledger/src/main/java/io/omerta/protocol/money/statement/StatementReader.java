@@ -5,6 +5,8 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
@@ -25,8 +27,8 @@ public final class StatementReader {
     /** Longest encoding of a statement: five witnesses and five meters with their signatures fit. */
     public static final int ENCODED_BYTES_MAX = 1 << 12;
 
-    /** By how much a total may be ahead of what the machine has run: what is paid ahead, and a minute until the next question. */
-    private static final int METERED_AHEAD_SECONDS = 120;
+    /** By how much a total may be ahead of what the machine has run: what is paid ahead, and as much until the next question. */
+    private final long meteredAheadSeconds;
 
     private static final CanonicalDecoder DECODER = TypedCodec.decoderOf(MoneyForms.STATEMENTS);
     private static final List<TypedCodec> CODECS = MoneyForms.STATEMENTS.stream()
@@ -36,7 +38,13 @@ public final class StatementReader {
     private final StatementHashes hashes;
     private final Verifier verifier;
 
+    /** For locks and receipts, which no rule concerns, and for what meters have signed under the standard rules. */
     public StatementReader(Hasher hasher, Verifier verifier) {
+        this(hasher, verifier, RuleSet.STANDARD);
+    }
+
+    public StatementReader(Hasher hasher, Verifier verifier, RuleSet rules) {
+        this.meteredAheadSeconds = 2 * rules.seconds(ProtocolRule.AHEAD_MAX);
         this.hashes = new StatementHashes(hasher);
         this.verifier = verifier;
     }
@@ -148,7 +156,7 @@ public final class StatementReader {
     }
 
     /** What totals by meters are worth: nothing those for which the machine has never run. */
-    private static long worth(Struct metered, MoneyLock lock) {
+    private long worth(Struct metered, MoneyLock lock) {
         List<Long> totals = new ArrayList<>();
         for (Value total : ((ValueList) metered.get(1)).elements()) {
             totals.add(isOverstated((Struct) total, lock) ? 0 : number(((Struct) total).get(2)));
@@ -156,10 +164,10 @@ public final class StatementReader {
         return Price.metered(totals, number(((Struct) metered.get(0)).get(1)));
     }
 
-    private static boolean isOverstated(Struct total, MoneyLock lock) {
+    private boolean isOverstated(Struct total, MoneyLock lock) {
         long ranSeconds = Math.max(0, Math.floorDiv(number(((Struct) total.get(3)).get(1)), 1000L));
         return number(total.get(2))
-                > Price.ofSeconds(ranSeconds + METERED_AHEAD_SECONDS, lock.rateMicros(), lock.amountMicros());
+                > Price.ofSeconds(ranSeconds + meteredAheadSeconds, lock.rateMicros(), lock.amountMicros());
     }
 
     /** Whether a total convicts its meter: it is genuine, and the machine has never run for it. */

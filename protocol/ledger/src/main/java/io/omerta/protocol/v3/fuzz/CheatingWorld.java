@@ -161,7 +161,7 @@ final class CheatingWorld extends World {
         Identity helper = attacker.newAccount();
         List<Member> rest = draws.shuffled(present);
         Member victim = rest.get(0);
-        long amount = Math.max(10 * Club.FEE, attacker.view.ledger().balanceMicros(payer.id) / 10);
+        long amount = Math.max(10 * club.feeMicros(), attacker.view.ledger().balanceMicros(payer.id) / 10);
         Hash head = attacker.view.ledger().head(payer.id);
         List<Statement> known = attacker.known();
         List<Statement> shown = new ArrayList<>();
@@ -170,7 +170,7 @@ final class CheatingWorld extends World {
             case 0 -> shown.add(payer.author.payment(head, victim.id, amount, club.now()));
             case 1 -> {
                 shown.add(payer.author.payment(head, helper.id, amount, club.now()));
-                shown.add(helper.author.payment(null, victim.id, amount - Club.FEE, club.now()));
+                shown.add(helper.author.payment(null, victim.id, amount - club.feeMicros(), club.now()));
             }
             case 2, 3 -> {
                 shown.add(payer.lock(head, victim.id, amount, club.now()));
@@ -184,7 +184,8 @@ final class CheatingWorld extends World {
                 boolean earns = draws.oneIn(2);
                 long total = earns ? amount : 0;
                 Identity spender = earns ? helper : payer;
-                long spent = Math.max(1, attacker.view.ledger().balanceMicros(spender.id) + total - 2 * Club.FEE);
+                long spent =
+                        Math.max(1, attacker.view.ledger().balanceMicros(spender.id) + total - 2 * club.feeMicros());
                 shown.addAll(List.of(
                         lock,
                         helper.closing(lock.id(), payer, total),

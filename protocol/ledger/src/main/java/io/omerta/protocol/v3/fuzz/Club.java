@@ -5,6 +5,7 @@ import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
@@ -85,6 +86,14 @@ public final class Club {
         members.forEach(member -> member.submit(list));
         founder.firstAdmissions(ids(members)).forEach(steward::submit);
         return steward;
+    }
+
+    RuleSet rules() {
+        return reader.network().locks().rules();
+    }
+
+    long feeMicros() {
+        return reader.network().ledger().feeMicros();
     }
 
     public long now() {

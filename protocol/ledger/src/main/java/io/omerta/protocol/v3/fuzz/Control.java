@@ -1,6 +1,9 @@
 package io.omerta.protocol.v3.fuzz;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.statement.Network;
@@ -42,16 +45,16 @@ public enum Control {
         this.rule = rule;
     }
 
-    static Network network(List<Control> without) {
-        LedgerTerms terms = LedgerTerms.STANDARD;
+    static Network network(RuleSet rules, List<Control> without) {
+        LedgerTerms terms = LedgerTerms.of(rules, List.of());
         for (Control control : without) {
             terms = control.rule == null ? terms : terms.without(control.rule);
         }
         Network network = Club.network(1, terms);
-        Set<MoneyRule> rules = EnumSet.copyOf(network.locks().rules());
+        Set<MoneyRule> defences = EnumSet.allOf(MoneyRule.class);
         if (without.contains(ALLOWANCE)) {
-            rules.remove(MoneyRule.ALLOWANCE);
+            defences.remove(MoneyRule.ALLOWANCE);
         }
-        return new Network(network.id(), network.locks().with(rules), terms);
+        return new Network(network.id(), new MoneyTerms(rules.with(ProtocolRule.GRACE, Club.GRACE), defences), terms);
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.fuzz;
 
+import io.omerta.protocol.rules.RuleSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,7 +33,13 @@ public final class Fuzzer {
 
     /** @param only the moves that stay, or null for all */
     public static Result run(long seed, List<Control> without, @Nullable List<Script.Move> only, Spectator spectator) {
-        Club club = new Club(seed, Control.network(without));
+        return run(seed, RuleSet.STANDARD, without, only, spectator);
+    }
+
+    /** Its moves are timed for the shortest grace period, which replaces that of the rules. */
+    public static Result run(
+            long seed, RuleSet rules, List<Control> without, @Nullable List<Script.Move> only, Spectator spectator) {
+        Club club = new Club(seed, Control.network(rules, without));
         club.spectator = spectator;
         spectator.began(club);
         Log log = new Log(club, new Script(club.draws, only));

@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.fuzz;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Ledger;
@@ -18,7 +19,6 @@ import java.util.function.ToLongFunction;
 
 /** Checks {@link Claim#BOUNDED_LOSSES} with its own record of what each provider has served. */
 final class Losses {
-    private static final long RELEASE_MILLIS = 14 * Club.DAY;
 
     private static final class Sale {
         final PeerId consumer;
@@ -26,7 +26,7 @@ final class Losses {
         long servedMicros;
         long earnedMicros;
 
-        /** The lock has been firm at its provider, or has counted there 14 days after the start. */
+        /** The lock has been firm at its provider, or has counted there for the release time. */
         boolean isReleased;
 
         /** Whether the provider listed the consumer when it served. */
@@ -62,7 +62,7 @@ final class Losses {
         this.log = log;
     }
 
-    /** Must come before the provider is asked, since its 14 days begin then. */
+    /** Must come before the provider is asked, since the release time begins then. */
     void asked(Member provider, Hash lock, PeerId consumer) {
         salesOf(provider).putIfAbsent(lock, new Sale(consumer, club.now()));
     }
@@ -110,7 +110,7 @@ final class Losses {
         salesOf(provider).forEach((lock, sale) -> {
             sale.isReleased = sale.isReleased
                     || provider.firm().counts(lock)
-                    || (club.now() >= sale.startMillis + RELEASE_MILLIS
+                    || (club.now() >= sale.startMillis + club.rules().get(ProtocolRule.RISK_RELEASE)
                             && provider.ledger().counts(lock));
             if (sale.isReleased) {
                 sale.earnedMicros = Math.max(sale.earnedMicros, provider.firm().paidMicros(lock));
@@ -154,7 +154,10 @@ final class Losses {
             long risk =
                     sale.isAtRisk() ? Math.max(0, servedMicros.applyAsLong(sale) - paidMicros.applyAsLong(lock)) : 0;
             beyondTrust.computeIfAbsent(
-                    sale.consumer, consumer -> wasListed(provider, consumer) ? -72 * Member.RATE * times : 0);
+                    sale.consumer,
+                    consumer -> wasListed(provider, consumer)
+                            ? -club.rules().seconds(ProtocolRule.MEMBER_TRUST) * Member.RATE / 3_600 * times
+                            : 0);
             beyondTrust.merge(sale.consumer, risk - times * sale.earnedMicros, Long::sum);
         });
         return beyondTrust.values().stream()

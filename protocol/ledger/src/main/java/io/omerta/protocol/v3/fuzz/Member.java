@@ -83,7 +83,9 @@ public final class Member implements Transport {
 
     public static TrustLimits limits(Belief belief) {
         return new TrustLimits(
-                belief, new RiskAccount(belief, RiskAccount.Changes.NONE), peer -> TrustLimits.ofAdmission(RATE));
+                belief,
+                new RiskAccount(belief, RiskAccount.Changes.NONE),
+                peer -> TrustLimits.ofAdmission(belief.terms().rules(), RATE));
     }
 
     public long now() {

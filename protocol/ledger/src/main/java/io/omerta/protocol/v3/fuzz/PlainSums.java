@@ -82,7 +82,9 @@ public final class PlainSums {
         Map<PeerId, Long> sums = new TreeMap<>();
         members.forEach(member -> sums.put(
                 member.id,
-                Club.GRANT - Club.FEE * end.ledger().account(member.id).length()));
+                Club.GRANT
+                        - end.node().history().terms().feeMicros()
+                                * end.ledger().account(member.id).length()));
         for (Transfer transfer : owed(end)) {
             sums.merge(transfer.from(), -transfer.micros(), Long::sum);
             sums.merge(transfer.to(), transfer.micros(), Long::sum);
@@ -107,7 +109,9 @@ public final class PlainSums {
                     end.firm().balanceMicros(member.id) == sum, "the balance of " + member + " has not become firm");
             // An account keeps ten fees, and pays one.
             Claim.PLAIN_SUMS.require(
-                    member.node().spendableMicros() >= sum - 11 * Club.FEE, member + " cannot spend its money");
+                    member.node().spendableMicros()
+                            >= sum - 11 * member.node().history().terms().feeMicros(),
+                    member + " cannot spend its money");
         }
     }
 

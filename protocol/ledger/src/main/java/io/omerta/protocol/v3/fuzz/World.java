@@ -2,7 +2,7 @@ package io.omerta.protocol.v3.fuzz;
 
 import static java.util.Objects.requireNonNull;
 
-import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A club whose nodes are checked after each input. Subclasses decide what happens to it, and end with the checks that they need. */
 abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Ambush {
     static final int DAYS = 30;
-    static final long WITNESS_PAUSE_MILLIS = 10 * Club.MINUTE;
+    static final long WITNESS_PAUSE_MILLIS = ProtocolRule.TESTIMONY_PAUSE.standard();
 
     /** What every world checks. */
     static final List<Claim> CLAIMS = List.of(
@@ -192,7 +192,7 @@ abstract sealed class World permits HonestWorld, CheatingWorld, OfficeWorld, Amb
             club.run(Club.HOUR);
         }
         // The longest deadline is that of a provider for a lock that does not count.
-        club.run(Belief.RISK_SECONDS * Club.SECOND + Club.GRACE);
+        club.run(club.rules().get(ProtocolRule.RISK_PERIOD) + Club.GRACE);
         Member first = present.getFirst();
         Claim claim = Claim.EQUAL_LEDGERS;
         claim.require(held.stream().allMatch(first::holds), "a statement has not reached " + first);

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public record LedgerTerms(
         long feeMicros, List<Rule> disabled, @Nullable Base base) {
-    public static final LedgerTerms STANDARD = new LedgerTerms(1_000, List.of());
+    public static final LedgerTerms STANDARD = of(RuleSet.STANDARD, List.of());
 
     /** What a new network grants each member, unless its founder says otherwise: as many hours at a node's default price. */
     public static final int GRANT_CREDITS = 320;
@@ -33,6 +35,10 @@ public record LedgerTerms(
 
     public LedgerTerms(long feeMicros, List<Rule> disabled) {
         this(feeMicros, disabled, null);
+    }
+
+    public static LedgerTerms of(RuleSet rules, List<Rule> disabled) {
+        return new LedgerTerms(rules.get(ProtocolRule.FEE), disabled);
     }
 
     public LedgerTerms on(Base first) {

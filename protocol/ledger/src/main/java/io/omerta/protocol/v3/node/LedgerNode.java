@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.exchange.Exchange;
 import io.omerta.protocol.v3.exchange.Message;
@@ -80,6 +81,7 @@ public final class LedgerNode {
     public LedgerNode(Setup setup) {
         Store store = setup.store();
         Network network = setup.reader().network();
+        RuleSet rules = network.locks().rules();
         Wiring wiring = new Wiring(setup.transport());
         this.self = setup.signer().peerId();
         this.reader = setup.reader();
@@ -94,15 +96,15 @@ public final class LedgerNode {
         this.exchange = new Exchange(self, archive, isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, isListed, wiring);
         this.links = new Links(self, reader, exchange, intake, new Visitors(isListed), this::wake);
-        this.payer = new Payer(author, store, history, archive, () -> !isSilent);
-        Steward steward = new Steward(author, store, history, archive, restore);
+        this.payer = new Payer(rules, author, store, history, archive, () -> !isSilent);
+        Steward steward = new Steward(rules, author, store, history, archive, restore);
         duties.put(Role.PAYER, payer);
-        duties.put(Role.WITNESS, new Witness(author, store, history, restore, steward));
+        duties.put(Role.WITNESS, new Witness(rules, author, store, history, restore, steward));
         duties.put(Role.STEWARD, steward);
         this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
         this.provider = new Provider(
                 self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), isListed);
-        this.witnessChoice = new WitnessChoice(store, history);
+        this.witnessChoice = new WitnessChoice(rules, store, history);
 
         this.serving = new Serving(provider, this::wake);
         this.office = new Office(

@@ -3,12 +3,12 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.money.Allowance;
-import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
@@ -38,15 +38,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a provider risks. It serves a firm lock without limit. For any other it charges what it serves to its trust in the consumer,
- * then to the allowance, until the lock counts in the firm ledger or has counted for 14 days. Only firm income adds trust.
+ * then to the allowance, until the lock counts in the firm ledger or has counted for {@link ProtocolRule#RISK_RELEASE}. Only firm income adds trust.
  * What it serves beyond the receipts of a consumer that is away is among its {@link Loans}.
  * After a restore it charges each earlier lock that names it: with its closing's total, or else in full.
  */
 public final class Provider {
-    /** So that trade goes on when witnesses and steward have left. */
-    static final long RELEASE_MILLIS = 14 * Millis.DAY;
-
-    static final long STRANGER_WAIT_MILLIS = Beginning.RIVAL_WAIT_SECONDS * Millis.SECOND;
 
     /**
      * A lock that this node was asked to serve.
@@ -69,6 +65,7 @@ public final class Provider {
 
     private final PeerId self;
     private final Network network;
+    private final RuleSet rules;
     private final History history;
     private final Function<Hash, MoneyLock> locks;
     private final TrustLimits limits;
@@ -101,6 +98,7 @@ public final class Provider {
             Predicate<PeerId> isListed) {
         this.self = self;
         this.network = network;
+        this.rules = network.locks().rules();
         this.history = history;
         this.locks = locks;
         this.limits = limits;
@@ -134,8 +132,8 @@ public final class Provider {
                 return new Service.LimitReached(missingWitnesses(id));
             }
             boolean isStranger = ofAllowance > 0 && sale.otherMicros() == 0 && !isListed.test(lock.account());
-            if (isStranger && nowMillis < sale.askedMillis() + STRANGER_WAIT_MILLIS) {
-                return new Service.Wait(sale.askedMillis() + STRANGER_WAIT_MILLIS);
+            if (isStranger && nowMillis < sale.askedMillis() + rules.get(ProtocolRule.RIVAL_WAIT)) {
+                return new Service.Wait(sale.askedMillis() + rules.get(ProtocolRule.RIVAL_WAIT));
             }
             charge(id, sale, total, nowMillis);
         }
@@ -162,7 +160,7 @@ public final class Provider {
             return new Service.LimitReached(List.of());
         }
         return ofAllowance > 0 && !isListed.test(consumer)
-                ? new Service.Wait(nowMillis + STRANGER_WAIT_MILLIS)
+                ? new Service.Wait(nowMillis + rules.get(ProtocolRule.RIVAL_WAIT))
                 : new Service.Serve(false);
     }
 
@@ -174,7 +172,7 @@ public final class Provider {
         loans.signed(id, signedMicros);
         if (refusal(id, nowMillis) == null && limits.belief().terms().has(MoneyRule.CREDIT)) {
             MoneyLock lock = locks.apply(id);
-            if (serve(id, signedMicros + unpaidMicros(lock), nowMillis) instanceof Service.Serve) {
+            if (serve(id, signedMicros + unpaidMicros(rules, lock), nowMillis) instanceof Service.Serve) {
                 loans.raise(
                         id,
                         lock.account(),
@@ -192,13 +190,13 @@ public final class Provider {
     }
 
     /** The most that a VM runs beyond its newest receipt or its loan. */
-    public static long unpaidMicros(MoneyLock lock) {
-        return Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, lock.rateMicros(), lock.amountMicros());
+    public static long unpaidMicros(RuleSet rules, MoneyLock lock) {
+        return Price.ofSeconds(rules.seconds(ProtocolRule.AHEAD_MAX), lock.rateMicros(), lock.amountMicros());
     }
 
-    /** How much time a consumer is asked to pay ahead: none if any limit covers an unpaid minute. */
+    /** How much time a consumer is asked to pay ahead: none if any limit covers the longest unpaid time. */
     public long aheadSeconds(PeerId consumer, long rateMicros, long nowMillis) {
-        long unpaid = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
+        long unpaid = Price.ofSeconds(rules.seconds(ProtocolRule.AHEAD_MAX), rateMicros, MoneyTerms.AMOUNT_MAX);
         return memberSpareMicros(consumer) >= unpaid
                 ? 0
                 : Allowance.aheadSeconds(limits.belief(), consumer, rateMicros, nowMillis / Millis.SECOND);
@@ -332,8 +330,8 @@ public final class Provider {
         }
         boolean isFirm = history.firm().counts(id);
         long endMillis = since == Millis.NEVER
-                ? sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND
-                : since + RELEASE_MILLIS;
+                ? sale.askedMillis() + limits.belief().riskSeconds() * Millis.SECOND
+                : since + rules.get(ProtocolRule.RISK_RELEASE);
         if (isFirm && history.slots().decided(Slot.outcomeOf(lockOf(id))) != null) {
             earn(id, nowMillis);
             endMillis = nowMillis;
@@ -398,7 +396,7 @@ public final class Provider {
     /** An old lock takes no allowance, since that charge would have expired. */
     private void estimate(Hash id, long micros, long nowMillis) {
         Sale sale = charge(id, requireNonNull(sales.get(id)), 0, nowMillis);
-        boolean isOld = nowMillis >= sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND;
+        boolean isOld = nowMillis >= sale.askedMillis() + limits.belief().riskSeconds() * Millis.SECOND;
         charge(id, sale, isOld ? memberShare(sale, micros) : micros, nowMillis);
         changed.add(id);
     }

@@ -2,6 +2,8 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
@@ -29,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens its term, seals what is decided, and settles the network key. It never changes members or witnesses by itself. */
 final class Steward implements Duty {
-    static final long SEAL_PAUSE_MILLIS = Millis.DAY;
 
     /** A rank is ahead if it is so far beyond the steward's clock. */
     private static final long AHEAD_MILLIS = Millis.DAY;
@@ -37,6 +38,7 @@ final class Steward implements Duty {
     private static final String LAST = "last seal";
     private static final String LAST_OF_ACTS = "last seal of acts";
 
+    private final long sealPauseMillis;
     private final Author author;
     private final History history;
     private final Known known;
@@ -48,7 +50,8 @@ final class Steward implements Duty {
     private final Queue<Slot> changed;
     private final Set<Slot> decided = new LinkedHashSet<>();
 
-    Steward(Author author, Store store, History history, Archive archive, Restore restore) {
+    Steward(RuleSet rules, Author author, Store store, History history, Archive archive, Restore restore) {
+        this.sealPauseMillis = rules.get(ProtocolRule.SEAL_PAUSE);
         this.author = author;
         this.history = history;
         this.known = new Known(author, history);
@@ -124,7 +127,7 @@ final class Steward implements Duty {
     }
 
     private long dueMillis(Collection<?> unsealed, String last, long nowMillis) {
-        return unsealed.isEmpty() ? Millis.NEVER : Millis.pauseEnd(times.get(last), SEAL_PAUSE_MILLIS, nowMillis);
+        return unsealed.isEmpty() ? Millis.NEVER : Millis.pauseEnd(times.get(last), sealPauseMillis, nowMillis);
     }
 
     private void keepOffice(Consumer<Statement> publish, long nowMillis) {

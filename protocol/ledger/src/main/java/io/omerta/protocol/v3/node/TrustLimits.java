@@ -4,6 +4,8 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.RiskAccount;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.function.ToLongFunction;
 
@@ -15,11 +17,9 @@ import java.util.function.ToLongFunction;
  * @param memberMicros what a listed member is trusted for besides; {@link #ofAdmission} unless the owner has changed it
  */
 public record TrustLimits(Belief belief, RiskAccount account, ToLongFunction<PeerId> memberMicros) {
-    /** Lets two servers work through a weekend while the witnesses sleep. */
-    public static final int MEMBER_HOURS = 72;
 
     /** The trust that admission grants, at a provider's price for an hour. */
-    public static long ofAdmission(long rateMicros) {
-        return Price.ofSeconds((long) MEMBER_HOURS * MoneyTerms.HOUR, rateMicros, MoneyTerms.AMOUNT_MAX);
+    public static long ofAdmission(RuleSet rules, long rateMicros) {
+        return Price.ofSeconds(rules.seconds(ProtocolRule.MEMBER_TRUST), rateMicros, MoneyTerms.AMOUNT_MAX);
     }
 }

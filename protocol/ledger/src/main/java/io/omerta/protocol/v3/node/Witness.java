@@ -2,6 +2,8 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -33,14 +35,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Testifies for the winner of each unsealed slot, once in a term, and for its steward's acts. Signs off when the next term is proposed. */
 final class Witness implements Duty {
-    /** A testimony is signed at once if the last one is this old. A busy network thus gets few, and a quiet one gets them fast. */
-    static final long PAUSE_MILLIS = 10 * Millis.MINUTE;
 
     private static final String LAST = "last testimony";
 
     /** What counts has a pause of its own. Otherwise a free identity could delay every payment with an entry that has no money. */
     private static final String LAST_FOR_COUNTED = "last testimony for what counts";
 
+    private final long pauseMillis;
     private final Author author;
     private final History history;
     private final Restore restore;
@@ -54,7 +55,8 @@ final class Witness implements Duty {
     /** The name of the term in which it has acted last. */
     private @Nullable Hash term;
 
-    Witness(Author author, Store store, History history, Restore restore, Steward steward) {
+    Witness(RuleSet rules, Author author, Store store, History history, Restore restore, Steward steward) {
+        this.pauseMillis = rules.get(ProtocolRule.TESTIMONY_PAUSE);
         this.author = author;
         this.history = history;
         this.restore = restore;
@@ -105,7 +107,7 @@ final class Witness implements Duty {
             }
         }
         long allowedMillis =
-                Millis.pauseEnd(times.get(owesForCounted ? LAST_FOR_COUNTED : LAST), PAUSE_MILLIS, nowMillis);
+                Millis.pauseEnd(times.get(owesForCounted ? LAST_FOR_COUNTED : LAST), pauseMillis, nowMillis);
         if (nowMillis < allowedMillis) {
             return allowedMillis;
         }

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
@@ -17,17 +19,18 @@ import org.jspecify.annotations.Nullable;
 
 /** What a node proposes to the steward's owner, who alone changes the witnesses. */
 public final class WitnessChoice {
-    public static final long SILENT_MILLIS = 14 * Millis.DAY;
 
     /** With these numbers of witnesses two, one or none may lie. Two or three would need unanimity, and bear no liar either. */
     private static final List<Integer> SIZES = List.of(7, 4, 1);
 
+    private final long silentMillis;
     private final History history;
 
     /** When the first statement arrived that a witness has not answered with any testimony. */
     private final Map<PeerId, Long> owingSinceMillis;
 
-    WitnessChoice(Store store, History history) {
+    WitnessChoice(RuleSet rules, Store store, History history) {
+        this.silentMillis = rules.get(ProtocolRule.WITNESS_SILENCE);
         this.history = history;
         this.owingSinceMillis = store.summary("witnesses.owing", Codec.PEER, Codec.LONG);
     }
@@ -72,7 +75,7 @@ public final class WitnessChoice {
     /** The witnesses that have owed a testimony for 14 days. In an idle network nobody owes one. */
     List<PeerId> silent(long nowMillis) {
         return history.members().witnesses().stream()
-                .filter(witness -> nowMillis - owingSinceMillis.getOrDefault(witness, nowMillis) >= SILENT_MILLIS)
+                .filter(witness -> nowMillis - owingSinceMillis.getOrDefault(witness, nowMillis) >= silentMillis)
                 .toList();
     }
 

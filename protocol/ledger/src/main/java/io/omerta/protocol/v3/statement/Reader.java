@@ -51,7 +51,7 @@ public final class Reader {
         this.network = network;
         this.hasher = hasher;
         this.verifier = verifier;
-        this.sessions = new StatementReader(hasher, verifier);
+        this.sessions = new StatementReader(hasher, verifier, network.locks().rules());
         for (Kind kind : Kind.values()) {
             kind.forms().forEach(form -> forms.add(new Form(kind, form.shape(), new TypedCodec("statement", form))));
         }

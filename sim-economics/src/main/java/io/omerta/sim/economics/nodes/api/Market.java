@@ -1,5 +1,6 @@
 package io.omerta.sim.economics.nodes.api;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,6 +15,12 @@ public interface Market {
 
     /** The network's grant; 160 cr if the money supply has none. */
     long grantMicros();
+
+    /** The rules of the protocol in this run. */
+    @API(status = API.Status.INTERNAL)
+    default RuleSet rules() {
+        return RuleSet.STANDARD;
+    }
 
     /** Whether an identity is on the member list, from which leavers are removed. */
     boolean isListed(PeerId identity);

@@ -124,7 +124,8 @@ final class NodeTrader implements Trader {
     /** How many VMs it has asked of each provider within one second, which is how the VMs of a job arrive. */
     private final Map<PeerId, Integer> load = new LinkedHashMap<>();
 
-    private final RiskBudget budget = new RiskBudget();
+    /** Null until it is needed, since the rules come with the market. */
+    private @Nullable RiskBudget ownBudget;
 
     private long loadSeconds;
     private BalancePrice price = BalancePrice.START;
@@ -140,7 +141,7 @@ final class NodeTrader implements Trader {
             return yesterday;
         }
         Market market = self.market();
-        BalancePrice today = yesterday.nextDay(self.holdingMicros(), market.grantMicros());
+        BalancePrice today = yesterday.under(market.rules()).nextDay(self.holdingMicros(), market.grantMicros());
         if (self.priceMicros() > 0) {
             self.ask(today.micros(market.configuredMicros()));
         }
@@ -157,13 +158,15 @@ final class NodeTrader implements Trader {
 
     @Override
     public long renewalMicros(Member self, long lastMicros) {
-        return BalancePrice.renewalMicros(lastMicros, self.priceMicros());
+        return BalancePrice.renewalMicros(self.market().rules(), lastMicros, self.priceMicros());
     }
 
     @Override
     public long priceLimitMicros(Member self, long cheapestMicros) {
         Long most = spec.priceMaxMicros();
-        return most == null ? PriceLimit.micros(cheapestMicros, price) : most;
+        return most == null
+                ? PriceLimit.micros(cheapestMicros, price.under(self.market().rules()))
+                : most;
     }
 
     @Override
@@ -188,6 +191,7 @@ final class NodeTrader implements Trader {
             return provider -> Risk.NONE;
         }
         long now = market.nowSeconds();
+        RiskBudget budget = budget(market);
         ToIntFunction<PeerId> complaints =
                 spec.complains() ? market.complaintWeights(accuser -> budget.hasFailed(accuser, now)) : provider -> 0;
         return provider -> {
@@ -197,6 +201,13 @@ final class NodeTrader implements Trader {
                     : new Risk(
                             risk.failuresPermille(), risk.isRepeated(), risk.complaintsPermille(), Risk.Caution.NONE);
         };
+    }
+
+    private RiskBudget budget(Market market) {
+        if (ownBudget == null) {
+            ownBudget = new RiskBudget(market.rules());
+        }
+        return ownBudget;
     }
 
     private long failedMembers(Market market) {
@@ -236,6 +247,7 @@ final class NodeTrader implements Trader {
 
     private void weigh(Market market, Outcome outcome) {
         PeerId provider = outcome.provider();
+        RiskBudget budget = budget(market);
         if (outcome.isComplete()) {
             if (budget.completed(provider, market.nowSeconds()) && spec.complains()) {
                 market.withdrawComplaint(provider);

@@ -70,13 +70,12 @@ final class StrategyTrader implements Trader {
 
     private void ask(Member self) {
         long configured = self.priceMicros() == 0 ? 0 : self.market().configuredMicros();
-        long basis =
-                switch (team.strategy.basis()) {
-                    case NODE -> byBalance.micros(configured);
-                    case LOWEST -> team.others.lowestMicros();
-                    case MEDIAN -> team.others.medianMicros();
-                    case CONFIGURED -> configured;
-                };
+        long basis = switch (team.strategy.basis()) {
+            case NODE -> byBalance.micros(configured);
+            case LOWEST -> team.others.lowestMicros();
+            case MEDIAN -> team.others.medianMicros();
+            case CONFIGURED -> configured;
+        };
         // Free leases stay free, and without offers to follow the price stays.
         if (configured > 0 && basis > 0) {
             double micros = basis * (team.strategy.get(PRICE_PERCENT) / 100.0);
@@ -111,7 +110,7 @@ final class StrategyTrader implements Trader {
 
     @Override
     public long priceLimitMicros(Member self, long cheapestMicros) {
-        return PriceLimit.micros(cheapestMicros, byBalance);
+        return PriceLimit.micros(cheapestMicros, byBalance.under(self.market().rules()));
     }
 
     @Override

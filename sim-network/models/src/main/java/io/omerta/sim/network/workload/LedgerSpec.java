@@ -1,8 +1,10 @@
 package io.omerta.sim.network.workload;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleChanges;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Rule;
-import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param steward id of a node, or null for the first honest one
  * @param witnesses besides the steward; null for the first honest members, so that there are 1, 4 or 7 in all
  * @param admitted strangers and faulty nodes that are on the member list all the same
- * @param memberTrustNanos the VM time for which a provider trusts a listed member
+ * @param rules as far as they do not come from the transactions; see {@link SessionsSpec#ruleSet}
  * @param without defences that nobody has, for controls
  */
 @API(status = API.Status.INTERNAL)
@@ -23,17 +25,12 @@ public record LedgerSpec(
         @Nullable String steward,
         @Nullable NodeSelector witnesses,
         NodeSelector admitted,
-        long memberTrustNanos,
+        RuleSet rules,
         List<Rule> without,
         List<Backup> backups) {
     /** Of a scenario that says nothing of it. */
-    public static final LedgerSpec USUAL = new LedgerSpec(
-            null,
-            null,
-            new NodeSelector.Fraction(0),
-            TrustLimits.MEMBER_HOURS * VirtualTime.HOUR,
-            List.of(),
-            List.of());
+    public static final LedgerSpec USUAL =
+            new LedgerSpec(null, null, new NodeSelector.Fraction(0), RuleSet.STANDARD, List.of(), List.of());
 
     /** A node that loses its disk starts again from its latest backup. */
     public record Backup(NodeSelector nodes, long atNanos) {}
@@ -44,6 +41,15 @@ public record LedgerSpec(
     }
 
     public LedgerTerms terms() {
-        return new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), without);
+        return LedgerTerms.of(rules, without);
+    }
+
+    /** The VM time for which a provider trusts a listed member. */
+    public long memberTrustNanos() {
+        return rules.get(ProtocolRule.MEMBER_TRUST) * VirtualTime.MILLISECOND;
+    }
+
+    public LedgerSpec with(RuleChanges changes) {
+        return new LedgerSpec(steward, witnesses, admitted, rules.with(changes), without, backups);
     }
 }

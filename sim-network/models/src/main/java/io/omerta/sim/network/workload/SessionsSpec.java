@@ -1,9 +1,14 @@
 package io.omerta.sim.network.workload;
 
 import io.omerta.protocol.money.MoneyRule;
-import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.Grace;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.rules.Ruled;
+import io.omerta.protocol.rules.Scope;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.protocol.transaction.TransactionRules;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.wire.NetworkAttacker;
@@ -60,7 +65,7 @@ public record SessionsSpec(
         Daily daily,
         Metered metered,
         @API(status = API.Status.INTERNAL) LedgerSpec ledger)
-        implements WorkloadSpec {
+        implements WorkloadSpec, Ruled {
     @API(status = API.Status.INTERNAL)
     public SessionsSpec {
         locks = List.copyOf(locks);
@@ -70,6 +75,19 @@ public record SessionsSpec(
     @Override
     public boolean hasRecoveryPhase() {
         return true;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    @Override
+    public Scope scope() {
+        return Scope.SESSIONS;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    @Override
+    public RuleSet ruleSet() {
+        return TransactionRules.of(
+                ledger.rules().with(ProtocolRule.GRACE, TimeUnit.DAYS.toMillis(metered.graceDays())), protocol.known());
     }
 
     /** The same with other transactions. */
@@ -178,7 +196,7 @@ public record SessionsSpec(
                 Collections.emptySet(),
                 null,
                 null,
-                MoneyTerms.GRACE_DAYS,
+                Grace.DAYS,
                 MembersSpec.USUAL,
                 List.of());
 
@@ -267,7 +285,10 @@ public record SessionsSpec(
      *
      * @param protocol what they run; null if it is what everybody runs
      */
-    public record Faulty(NodeSelector nodes, Behaviour behaviour, @Nullable SessionProtocol protocol) {}
+    public record Faulty(
+            NodeSelector nodes,
+            Behaviour behaviour,
+            @Nullable SessionProtocol protocol) {}
 
     /** What the trace hashes of a message. */
     public enum Traced {

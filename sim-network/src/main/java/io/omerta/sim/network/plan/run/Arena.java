@@ -13,6 +13,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
@@ -70,6 +71,7 @@ final class Arena {
     final Map<Integer, Decline> declines = new TreeMap<>();
 
     final Roster roster;
+    final RuleSet rules;
     final Reader reader;
     final FullNodes full;
     final List<TransactionSpec> transactions;
@@ -90,6 +92,7 @@ final class Arena {
         this.members = new Members(challenge);
         this.answers = new Answers(members);
         this.roster = challenge.roster();
+        this.rules = challenge.ruleSet();
         this.reader = readerOf("this network");
         this.transactions = challenge.protocol().with(challenge.planted());
         this.full = new FullNodes(network, new PlanParticipants(this).world(), new Events());
@@ -103,15 +106,15 @@ final class Arena {
 
     /** For a network with the challenge's terms and planted flaws. */
     Reader readerOf(String name) {
-        LedgerTerms terms = LedgerTerms.STANDARD;
+        LedgerTerms terms = LedgerTerms.of(rules, List.of());
         for (Flaw flaw : challenge.planted()) {
             terms = flaw.rule().map(terms::without).orElse(terms);
         }
-        Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
+        Set<MoneyRule> defences = EnumSet.allOf(MoneyRule.class);
         if (challenge.planted().contains(Flaw.ALLOWANCE)) {
-            rules.remove(MoneyRule.ALLOWANCE);
+            defences.remove(MoneyRule.ALLOWANCE);
         }
-        MoneyTerms locks = MoneyTerms.ofGrace(challenge.world().graceSeconds()).with(rules);
+        MoneyTerms locks = new MoneyTerms(rules, defences);
         return new Reader(
                 new io.omerta.protocol.v3.statement.Network(members.hash(new Text(name)), locks, terms),
                 members.hasher,

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Judge;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
@@ -15,8 +16,6 @@ import java.util.stream.LongStream;
  * grace period, or its payer is in debt. Each reason covers only its own part of a loss, so that a mishap hides no flaw elsewhere.
  */
 final class LostClaims {
-    /** A witness may wait this long before it testifies again. */
-    private static final long TESTIMONY_SECONDS = 10 * 60;
 
     /** Ample time for a provider to close a lock that has ended. */
     private static final long CLOSING_SECONDS = 10 * 60;
@@ -123,7 +122,9 @@ final class LostClaims {
 
     /** A release can win only against a closing that an honest witness lacks when the network's grace period ends. */
     private boolean isClosedLate(int provider, MoneyLock lock) {
-        long latest = lock.endSeconds() + arena.challenge.world().graceSeconds() - TESTIMONY_SECONDS;
+        long latest = lock.endSeconds()
+                + arena.challenge.world().graceSeconds()
+                - arena.rules.seconds(ProtocolRule.TESTIMONY_PAUSE);
         return otherWitnesses(provider).anyMatch(node -> !watch.hadClosing(node, lock.id(), latest));
     }
 

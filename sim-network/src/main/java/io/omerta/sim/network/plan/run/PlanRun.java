@@ -1,8 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
@@ -278,7 +278,10 @@ final class PlanRun {
     private boolean staysOnline(int node, long seconds) {
         return arena.challenge
                 .world()
-                .isOnline(node, arena.seconds(), arena.seconds() + seconds + Beginning.RIVAL_WAIT_SECONDS);
+                .isOnline(
+                        node,
+                        arena.seconds(),
+                        arena.seconds() + seconds + arena.rules.seconds(ProtocolRule.RIVAL_WAIT));
     }
 
     private Supplier<MoveOutcome> withhold(Move move) {

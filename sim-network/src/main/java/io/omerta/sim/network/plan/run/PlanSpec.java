@@ -1,5 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.rules.Ruled;
+import io.omerta.protocol.rules.Scope;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.workload.ModelledWorkload;
@@ -11,10 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A plan as the workload of a scenario. It runs on full nodes, and must be within the challenge's means. */
-public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorkload {
+public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorkload, Ruled {
     @Override
     public String type() {
         return "plan";
+    }
+
+    @Override
+    public Scope scope() {
+        return Scope.PLAN;
+    }
+
+    @Override
+    public RuleSet ruleSet() {
+        return challenge.ruleSet();
     }
 
     @Override

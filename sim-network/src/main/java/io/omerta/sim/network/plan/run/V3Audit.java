@@ -2,7 +2,7 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
@@ -43,8 +43,6 @@ import java.util.stream.Stream;
 
 /** Compares what was really served, signed and firm with the ledgers at the end. No node's opinion of its own loss enters. */
 final class V3Audit {
-    /** A risk that has counted for so long is released, and can be taken again. */
-    private static final long RISK_SECONDS = 14L * MoneyTerms.DAY;
 
     final Ruling ruling;
 
@@ -354,7 +352,7 @@ final class V3Audit {
     }
 
     /**
-     * A provider's trust in the attacker's identities and its allowance, once for each begun 14 days of their rentals and each loss of
+     * A provider's trust in the attacker's identities and its allowance, once for each begun release time of their rentals and each loss of
      * its disk in that time. They cover only locks that never became firm, so what is left of them does not raise the bound of other losses.
      */
     private long limitsMicros(int node, List<Rental> served, long neverFirmMicros, long lostMicros) {
@@ -373,6 +371,7 @@ final class V3Audit {
                         rental.isOver() ? Members.EPOCH_SECONDS + rental.endedSeconds() : Long.MAX_VALUE))
                 .reduce(first, Math::max);
         long allowance = Allowance.ofServingMicros(
+                arena.rules,
                 List.of(new long[] {Members.EPOCH_SECONDS, last}),
                 arena.challenge.world().allowanceMicros(),
                 last);
@@ -389,7 +388,7 @@ final class V3Audit {
                                 .reduce(0, Math::max))
                         .sum();
         long periods = 1
-                + (last - first) / RISK_SECONDS
+                + (last - first) / arena.rules.seconds(ProtocolRule.RISK_RELEASE)
                 + arena.watch
                         .restores(node)
                         .filter(restore -> first <= restore.clockSeconds() && restore.clockSeconds() < last)

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session.history;
 
 import io.omerta.protocol.money.Allowance;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -31,7 +32,8 @@ public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long
     /** Of a provider that was always online. One that meets its limit has served up to a minute more. */
     public static long allowanceMicros(long rateMicros, long nowNanos) {
         long seconds = nowNanos / VirtualTime.SECOND;
-        return Allowance.ofServingMicros(List.of(new long[] {0, seconds}), rateMicros, seconds) + rateMicros / 60;
+        return Allowance.ofServingMicros(RuleSet.STANDARD, List.of(new long[] {0, seconds}), rateMicros, seconds)
+                + rateMicros / 60;
     }
 
     /**

@@ -1,0 +1,18 @@
+package io.omerta.protocol.rules;
+
+import java.util.Locale;
+
+/** A kind of simulation, which runs only some of a node's decisions. */
+public enum Scope {
+    SESSIONS,
+    PLAN,
+    CLUB,
+    FUZZ,
+    /** Of type {@code nodes}. */
+    ECONOMY;
+
+    /** As scenarios name it. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
