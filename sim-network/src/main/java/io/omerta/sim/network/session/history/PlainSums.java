@@ -20,6 +20,9 @@ public final class PlainSums {
     private final SignedSums signed = new SignedSums();
     private final Set<PeerId> admittedByOthers = new LinkedHashSet<>();
 
+    /** The highest of each member's witnessed admissions. The member list caps only the others. */
+    private final Map<PeerId, Long> uncappedMicros = new LinkedHashMap<>();
+
     private PlainSums(History history) {
         this.history = history;
         history.forEach(this::note);
@@ -32,6 +35,9 @@ public final class PlainSums {
 
     private void note(Fact fact) {
         signed.add(fact);
+        if (fact instanceof Fact.Admission admission && admission.isWitnessed()) {
+            uncappedMicros.merge(admission.member(), admission.grantMicros(), Math::max);
+        }
         if (fact instanceof Fact.Admission admission
                 && !admission.steward().equals(history.members().steward())) {
             admittedByOthers.add(admission.member());
@@ -86,7 +92,9 @@ public final class PlainSums {
                         member,
                         admittedByOthers.contains(member)
                                 ? history.ledger().account(member).grantMicros()
-                                : Math.min(micros, history.members().grantMicros())));
+                                : Math.max(
+                                        Math.min(micros, history.members().grantMicros()),
+                                        uncappedMicros.getOrDefault(member, 0L))));
         for (PeerId account : signed.entries().keySet()) {
             add(
                     sums,
