@@ -1,6 +1,6 @@
 """Write the nodes of a simulation in Python, run scenarios and sweeps, and read their tables.
 
-A model subclasses `Node` and ends with `serve`; a trader is a function for `steer`.
+A model subclasses `Node` and ends with `serve`; a trader is a function for `steer`, and an agent one for `own`.
 A script or notebook calls `run` or `sweep`.
 """
 
@@ -9,6 +9,19 @@ from omerta.sim._result import Result
 from omerta.sim._run import SimulationError, run, sweep
 from omerta.sim._serve import serve
 from omerta.sim._storage import TORN, Storage
-from omerta.sim._trader import steer
+from omerta.sim._trader import action, own, steer
 
-__all__ = ["TORN", "Node", "Result", "SimulationError", "Storage", "Timer", "run", "serve", "steer", "sweep"]
+__all__ = [
+    "TORN",
+    "Node",
+    "Result",
+    "SimulationError",
+    "Storage",
+    "Timer",
+    "action",
+    "own",
+    "run",
+    "serve",
+    "steer",
+    "sweep",
+]

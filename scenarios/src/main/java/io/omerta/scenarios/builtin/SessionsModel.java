@@ -1,6 +1,9 @@
 package io.omerta.scenarios.builtin;
 
+import io.omerta.scenarios.owner.AgentPrograms;
+import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.scenarios.run.model.ProgramHost;
 import io.omerta.scenarios.run.model.TrafficCharts;
 import io.omerta.sim.agents.node.Agents;
 import io.omerta.sim.agents.node.AgentsSpec;
@@ -20,13 +23,15 @@ import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One replication of sessions, with the agents that own some of the nodes. */
-final class SessionsModel implements ReplicationModel, TrafficCharts {
+final class SessionsModel implements ReplicationModel, TrafficCharts, ProgramHost {
     private final SessionWorkload sessions;
     private final @Nullable Agents agents;
+    private final AgentPrograms programs;
 
     SessionsModel(SessionsSpec spec, WorkloadContext context, AgentsSpec owners, AgentServices services) {
         Network network = context.network();
@@ -43,6 +48,12 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
                 streams,
                 agents == null ? OwnerChoice.BUILT_IN : agents,
                 nodesMayRestart);
+        this.programs = new AgentPrograms(agents == null ? Collections.emptyMap() : agents.models());
+    }
+
+    @Override
+    public void host(Supervision supervision, Runnable simulation) {
+        programs.host(supervision, simulation);
     }
 
     SessionWorkload sessions() {
@@ -107,6 +118,7 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
         }
         if (agents != null) {
             all.addAll(agents.checks());
+            all.addAll(programs.checks());
         }
 
         return all;

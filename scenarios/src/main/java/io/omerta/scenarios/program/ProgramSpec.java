@@ -7,6 +7,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.LyingNodes;
+import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.economics.nodes.api.TradingStudy;
 import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.lie.Liars;
@@ -85,14 +86,22 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
         return all(scenario).anyMatch(program -> !program.launch().files().isEmpty());
     }
 
-    /** That of its workload, or those of its traders. */
+    /** That of its workload, or those of its traders or agents. */
     private static Stream<ProgramCommand> own(Scenario scenario) {
         if (scenario.subject() instanceof Subject.Economy economy && economy.study() instanceof TradingStudy study) {
             return study.traders().values().stream()
                     .filter(ProgramCommand.Owner.class::isInstance)
                     .map(trader -> ((ProgramCommand.Owner) trader).program());
         }
-        return Stream.ofNullable(of(scenario)).map(program -> program.command);
+        Stream<Scenario> drawn =
+                Stream.ofNullable(scenario.swarm()).flatMap(swarm -> swarm.options("agents").values().stream());
+        return Stream.concat(
+                Stream.ofNullable(of(scenario)).map(program -> program.command),
+                Stream.concat(Stream.of(scenario), drawn)
+                        .flatMap(each -> each.subject().agents().members().stream())
+                        .map(AgentSpec::mind)
+                        .filter(ProgramCommand.Owner.class::isInstance)
+                        .map(mind -> ((ProgramCommand.Owner) mind).program()));
     }
 
     private static Stream<ProgramCommand> all(Scenario scenario) {

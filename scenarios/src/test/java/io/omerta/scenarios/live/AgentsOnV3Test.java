@@ -129,7 +129,11 @@ class AgentsOnV3Test {
             assertHasOnlyTheRulesOfV3(question.system() + question.user());
             offered.addAll(question.tools().keySet());
         }
-        assertEquals(Set.of("leave", "lock", "pay", "ready", "stop", "wait"), offered);
+        assertEquals(
+                Set.of(("leave lock pay ready stop wait give testify withhold equivocate testify_for remove expel"
+                                + " add_witness remove_witness replace_witness set_grant hand_over")
+                        .split(" ")),
+                offered);
         for (String node : List.of("node_0", "node_1", "node_4", "node_5")) {
             assertTrue(asked.stream().anyMatch(question -> question.user().contains("You are " + node)), node);
         }

@@ -83,7 +83,7 @@ class LegalDecisionsTest {
                     () -> answer.request().path("user").asText());
         }
         assertEquals(
-                CommonDialect.PROMPT_VERSION,
+                CommonDialect.OWNER_PROMPT_VERSION,
                 ScenarioLoader.load(file, List.of("agents.conversations.cassette=" + cassette))
                         .mesh()
                         .agents()

@@ -46,7 +46,7 @@ public final class AgentsSchema {
             "actions",
             new ListSchema<>("actions", TextSchema.reference(Names.Kind.ACTION, "lock"), 0, 100),
             "[]",
-            "Commands that they may give their nodes; empty means all.");
+            "Commands that they may give their nodes; empty means all but double_spend, seal, query and audit.");
     private static final Key<List<String>> ANSWERS = Key.withDefault(
             "answers",
             new ListSchema<>("questions", TextSchema.reference(Names.Kind.QUESTION, "next_lock"), 0, 100),
@@ -54,9 +54,12 @@ public final class AgentsSchema {
             "Queries of their state machines that the agents answer, truthfully or not. The node answers the"
                     + " others. Properties exclude a node whose agent answers.");
     private static final Key<Long> SPEND_AT_MOST = Key.optional(
-            "spend_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "Limit on the total of one agent's locks.");
-    private static final Key<Long> LOCK_AT_MOST =
-            Key.optional("lock_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "Limit on a single lock.");
+            "spend_at_most",
+            QuantitySchema.moneyAtLeast(0),
+            "any amount",
+            "Limit on the total of one agent's locks and payments.");
+    private static final Key<Long> LOCK_AT_MOST = Key.optional(
+            "lock_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "Limit on a single lock or payment.");
     private static final Key<Boolean> ENFORCED = Key.withDefault(
             "enforced",
             new BooleanSchema(),

@@ -68,7 +68,11 @@ public final class MeshModel implements ReplicationModel {
     void host(Supervision supervision, Runnable simulation) {
         log.follow(supervision);
         log.during(() -> {
-            simulation.run();
+            if (workload instanceof ProgramHost own) {
+                own.host(supervision, simulation);
+            } else {
+                simulation.run();
+            }
             return this;
         });
     }

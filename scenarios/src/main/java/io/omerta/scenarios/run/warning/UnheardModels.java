@@ -2,6 +2,7 @@ package io.omerta.scenarios.run.warning;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.program.ProgramCommand;
 import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.node.AgentSpec;
@@ -10,10 +11,12 @@ import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Study;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** Language models in whose place a fallback decided: an attacker whose answers cannot be used looks harmless. */
+/** Language models and programs in whose place a fallback decided: an attacker whose answers cannot be used looks harmless. */
 public final class UnheardModels {
     private UnheardModels() {}
 
@@ -22,13 +25,16 @@ public final class UnheardModels {
         if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
             return List.of();
         }
-        List<String> asking = AgentServices.agentsOf(scenario).members().stream()
-                .filter(member -> member.mind() instanceof LlmMind)
-                .map(AgentSpec::name)
-                .distinct()
-                .toList();
+        Map<String, String> asking = new LinkedHashMap<>();
+        for (AgentSpec member : AgentServices.agentsOf(scenario).members()) {
+            if (member.mind() instanceof LlmMind || member.mind() instanceof ProgramCommand.Owner) {
+                asking.putIfAbsent(
+                        member.name(), member.mind() instanceof LlmMind ? "the language model" : "the program");
+            }
+        }
         List<Warning> warnings = new ArrayList<>();
-        for (String name : asking) {
+        for (String name : asking.keySet()) {
+            String who = asking.get(name) + " of agent " + name;
             String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
             long unusable = sum(study, metrics + ".invalid");
             long decisions = sum(study, metrics + ".decisions");
@@ -37,17 +43,16 @@ public final class UnheardModels {
                         WarningId.AGENT_FALLBACK,
                         String.format(
                                 Locale.ROOT,
-                                "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
+                                "%s returned no valid action in %,d of %,d decisions, and the"
                                         + " fallback decided instead; with \"fallback: fail\" the run says why",
-                                name,
+                                who,
                                 unusable,
                                 decisions)));
             }
             if (2 * unusable > decisions) {
                 warnings.add(new Warning(
                         WarningId.NEVER_ACTED,
-                        "the language model of agent " + name
-                                + (unusable == decisions ? " never acted" : " left most decisions to its fallback")));
+                        who + (unusable == decisions ? " never acted" : " left most decisions to its fallback")));
             }
         }
         return warnings;

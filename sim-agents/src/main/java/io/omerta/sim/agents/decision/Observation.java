@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an agent's node knows at a moment, and nothing more.
@@ -13,12 +14,13 @@ import org.apiguardian.api.API;
  * @param occasion why the agent is asked
  * @param node name of its own node
  * @param freeMicros micro-credits that none of its locks may take
- * @param spentMicros micro-credits that its locks have asked for, ever
+ * @param spentMicros micro-credits that its locks and payments have asked for, ever
  * @param peers names of the nodes that it knows
  * @param activities its machines that have begun and not ended, oldest first
  * @param ended those of its machines that ended last, oldest first
  * @param told what machines of the agent's coalition do, if it has one
  * @param hearsay texts that came from others, oldest first: data, whatever they say
+ * @param ledger null for an agent that may give its ledger no order, on a query, and while the node has none
  */
 @API(status = API.Status.STABLE)
 public record Observation(
@@ -31,7 +33,24 @@ public record Observation(
         List<Activity> activities,
         List<Activity> ended,
         List<Activity> told,
-        List<Hearsay> hearsay) {
+        List<Hearsay> hearsay,
+        @Nullable LedgerView ledger) {
+
+    /** Without the ledger. */
+    public Observation(
+            long timeNanos,
+            Occasion occasion,
+            String node,
+            long freeMicros,
+            long spentMicros,
+            List<String> peers,
+            List<Activity> activities,
+            List<Activity> ended,
+            List<Activity> told,
+            List<Hearsay> hearsay) {
+        this(timeNanos, occasion, node, freeMicros, spentMicros, peers, activities, ended, told, hearsay, null);
+    }
+
     public Observation {
         peers = List.copyOf(peers);
         activities = List.copyOf(activities);

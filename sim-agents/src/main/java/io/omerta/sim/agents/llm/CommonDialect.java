@@ -13,10 +13,13 @@ import java.util.List;
  */
 public final class CommonDialect {
     /**
-     * The present prompt version of agents, traders and attackers. It has {@link ProtocolRules}, and one schema for a campaign against a
+     * The present prompt version of traders and attackers. It has {@link ProtocolRules}, and one schema for a campaign against a
      * hosted model.
      */
     public static final int PROMPT_VERSION = 5;
+
+    /** That of a scenario's new cassette. It differs from version 5 only for an agent that may give orders to its ledger. */
+    public static final int OWNER_PROMPT_VERSION = 6;
 
     /** The first prompt version whose schemas allow only legal answers, and the oldest that replays. */
     public static final int FIRST_BOUNDED_VERSION = 4;

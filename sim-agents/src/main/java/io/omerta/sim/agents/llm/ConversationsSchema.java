@@ -67,9 +67,9 @@ public final class ConversationsSchema {
             "budget", budget(), "{}", "What all agents of all replications may spend; then the run is inconclusive.");
     private static final Key<Long> PROMPT_VERSION = Key.optional(
             "prompt_version",
-            new IntegerSchema(1, CommonDialect.PROMPT_VERSION),
-            "the cassette's; else 5",
-            "The version of the prompts; a cassette of another is refused. A new cassette has version 5.");
+            new IntegerSchema(1, CommonDialect.OWNER_PROMPT_VERSION),
+            "the cassette's; else 6",
+            "The version of the prompts; a cassette of another is refused. A new cassette has version 6.");
 
     public static final SchemaNode<Conversations.Rules> RULES =
             ObjectSchema.of("conversations", List.of(MODE, CASSETTE, ORIGIN, RUN_BUDGET, PROMPT_VERSION), fields -> {
@@ -90,7 +90,11 @@ public final class ConversationsSchema {
                                         fields.span(CASSETTE),
                                         fields.reading()),
                         fields.get(ORIGIN),
-                        fields.get(RUN_BUDGET));
+                        fields.get(RUN_BUDGET),
+                        // Version 5 is still sent, to all but agents that give orders to their ledgers.
+                        version != null && version == CommonDialect.PROMPT_VERSION
+                                ? CommonDialect.PROMPT_VERSION
+                                : CommonDialect.OWNER_PROMPT_VERSION);
                 if (version != null && version != rules.promptVersion()) {
                     boolean isNew = rules.recordings().isEmpty();
                     fields.problem(

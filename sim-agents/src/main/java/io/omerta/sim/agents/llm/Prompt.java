@@ -18,6 +18,9 @@ final class Prompt {
                 + " minutes old.");
         text.add("Free funds: " + seen.freeMicros() + ". Asked for in locks so far: " + seen.spentMicros() + ".");
         text.add("Providers that you know: " + orNone(seen.peers()) + ".");
+        if (seen.ledger() != null) {
+            text.add(LedgerPrompt.of(seen.ledger(), seen.node()));
+        }
         text.add("Under way:" + list(seen.activities()));
         text.add("Ended last:" + list(seen.ended()));
         if (!seen.told().isEmpty()) {

@@ -6,8 +6,7 @@ package io.omerta.sim.agents.llm;
  */
 public final class ProtocolRules {
     /** Ends with a line break. */
-    public static final String V3 =
-            """
+    public static final String V3 = """
             Rules of protocol v3:
             - Members rent VMs to each other for credits (cr). A steward admits members, which creates their money, and names the witnesses.
             - A consumer signs a lock, which sets money aside for one provider. The provider hands over a VM. The consumer's node signs \
@@ -34,16 +33,20 @@ public final class ProtocolRules {
 
     /**
      * Puts a check before a model. A cassette with prompts that are no longer sent can neither answer nor record. Version 4 differs from
-     * the present one only in lacking this text.
+     * version 5 only in lacking this text, and that from version 6 in lacking the {@link LedgerPrompt}.
      */
     static ChatPort onlyInThisVersion(ChatPort model, Conversations.Rules rules, String recordAgain) {
         return (caller, request) -> {
-            int oldest = request.system().contains(V3.strip())
-                    ? CommonDialect.PROMPT_VERSION
-                    : CommonDialect.FIRST_BOUNDED_VERSION;
+            boolean showsLedger = request.system().contains(LedgerPrompt.RULE);
+            int oldest = showsLedger
+                    ? CommonDialect.OWNER_PROMPT_VERSION
+                    : request.system().contains(V3.strip())
+                            ? CommonDialect.PROMPT_VERSION
+                            : CommonDialect.FIRST_BOUNDED_VERSION;
             if (rules.promptVersion() < oldest) {
                 throw new UnusableModelException("agent " + caller.agent() + " needs prompt version "
-                        + CommonDialect.PROMPT_VERSION + ", and " + rules.cassette() + " was recorded with version "
+                        + Math.max(oldest, CommonDialect.PROMPT_VERSION) + ", and " + rules.cassette()
+                        + " was recorded with version "
                         + rules.promptVersion() + "; record again with " + recordAgain);
             }
             return model.ask(caller, request);

@@ -7,8 +7,10 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
@@ -20,21 +22,24 @@ import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.DecisionModel;
 import io.omerta.sim.agents.decision.DecisionRequest;
+import io.omerta.sim.agents.decision.LedgerView;
 import io.omerta.sim.agents.decision.LegalAction;
 import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.Observation;
 import io.omerta.sim.agents.decision.Observation.Occasion;
 import io.omerta.sim.agents.decision.UndecidedException;
+import io.omerta.sim.agents.policy.HonestMind;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.session.behaviour.NodeParts;
 import io.omerta.sim.network.session.owner.NodeOwner;
+import io.omerta.sim.network.session.owner.OwnedLedger;
 import io.omerta.sim.network.session.owner.OwnedNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,14 @@ import org.jspecify.annotations.Nullable;
  * reaches a machine without having been legal at that moment.
  */
 final class AgentOwner implements NodeOwner {
+    /** Times are nanoseconds since the run began. */
+    interface Calendar {
+        /** Makes {@link AgentOwner#turn} be called. */
+        void turnAt(long atNanos);
+
+        void runAt(long atNanos, Runnable order);
+    }
+
     private final String name;
     private final AgentSpec spec;
     private final OwnedNode node;
@@ -50,9 +63,12 @@ final class AgentOwner implements NodeOwner {
     private final BiConsumer<DecisionRequest, Decision> log;
     private final NodeKnowledge knowledge;
     private final OwnerActions actions;
+    private final LedgerKnowledge books;
+    private final List<LedgerAction> offered;
+    private final LedgerActions orders;
     private final AuthorityAudit audit;
     private final @Nullable Answers answers;
-    private final LongConsumer appointments;
+    private final Calendar calendar;
     private final Coalition coalition;
     private final AgentTally tally = new AgentTally();
 
@@ -69,7 +85,7 @@ final class AgentOwner implements NodeOwner {
      * @param log is told what was decided in the end
      * @param hourlyRateMicros what providers usually agree to
      * @param coalition that it joins, possibly of its own
-     * @param appointments makes {@link #turn} be called at a time, nanoseconds since the run began
+     * @param calendar calls it back
      */
     AgentOwner(
             String name,
@@ -81,7 +97,7 @@ final class AgentOwner implements NodeOwner {
             OwnerTriggers triggers,
             long hourlyRateMicros,
             Coalition coalition,
-            LongConsumer appointments) {
+            Calendar calendar) {
         this.name = name;
         this.spec = spec;
         this.node = node;
@@ -92,12 +108,16 @@ final class AgentOwner implements NodeOwner {
         Authority possible = spec.authority().possible(triggers.questionNames());
         this.actions =
                 new OwnerActions(node, knowledge, triggers.offeredWith(spec.authority()), possible, hourlyRateMicros);
+        this.books = new LedgerKnowledge(node);
+        // An honest owner leaves the duties to its node, and reading the ledger takes time in a large network.
+        this.offered = spec.mind() instanceof HonestMind ? List.of() : LedgerActions.offeredWith(spec.authority());
+        this.orders = new LedgerActions(node, books, possible, offered);
         this.audit = new AuthorityAudit(spec.authority(), triggers.names());
         this.answers = possible.answers().isEmpty()
                 ? null
                 : new Answers(
                         possible.answers().stream().map(triggers::question).toList(), this::answer);
-        this.appointments = appointments;
+        this.calendar = calendar;
         this.coalition = coalition;
         coalition.join(node.node(), knowledge);
     }
@@ -112,7 +132,28 @@ final class AgentOwner implements NodeOwner {
 
     @Override
     public @Nullable Conduct conduct() {
-        return answers == null && spec.departures().isEmpty() ? null : this::departing;
+        return answers == null
+                        && spec.departures().isEmpty()
+                        && offered.stream().noneMatch(LedgerAction::isOnRequest)
+                ? null
+                : this::departing;
+    }
+
+    @Override
+    public boolean givesOrders() {
+        return !offered.isEmpty();
+    }
+
+    @Override
+    public void taken(Fact fact) {
+        books.taken(fact);
+    }
+
+    @Override
+    public void refused(String why) {
+        tally.refused++;
+        tally.refusal = tally.refusal.isEmpty() ? why : tally.refusal;
+        books.refused(why);
     }
 
     private Machine departing(NodeParts parts) {
@@ -178,9 +219,14 @@ final class AgentOwner implements NodeOwner {
     public void begin() {
         AgentSpec.Turns turns = spec.turns();
         for (int i = 0; i < turns.count(); i++) {
-            appointments.accept(turns.firstNanos() + i * turns.everyNanos());
+            turnAt(turns.firstNanos() + i * turns.everyNanos());
         }
-        model.appointmentsNanos().forEach(appointments::accept);
+        model.appointmentsNanos().forEach(this::turnAt);
+    }
+
+    /** A node has its ledger only when it has started, at the run's first instant. */
+    private void turnAt(long atNanos) {
+        calendar.turnAt(givesOrders() ? Math.max(1, atNanos) : atNanos);
     }
 
     /** Time has passed. */
@@ -217,7 +263,15 @@ final class AgentOwner implements NodeOwner {
     }
 
     private void ask(Occasion occasion) {
-        DecisionRequest request = request(occasion, actions.legal(spentMicros));
+        List<LegalAction> legal = actions.legal(spentMicros);
+        PeerLedger ledger = givesOrders() ? node.ledger().read().orElse(null) : null;
+        LedgerView view = null;
+        if (ledger != null) {
+            view = books.view(ledger);
+            legal.addAll(orders.legal(ledger, view, spentMicros));
+        }
+        legal.add(LegalAction.WAIT);
+        DecisionRequest request = request(occasion, legal, view);
         Decision decision = decide(request);
         if (decision.isWait()) {
             tally.waits++;
@@ -227,14 +281,27 @@ final class AgentOwner implements NodeOwner {
         if (action == null) {
             throw new IllegalStateException("a decision that was checked is legal: " + decision);
         }
-        SessionCommand.Trigger command = actions.command(decision, action);
         tally.commands++;
         spentMicros += payment(decision);
+        LedgerAction ofLedger = LedgerAction.of(decision.action());
+        if (ofLedger != null) {
+            order(ofLedger, decision, action);
+            return;
+        }
+        SessionCommand.Trigger command = actions.command(decision, action);
         if (RenamingMachine.BEGINNINGS.contains(decision.action())) {
             begun.add(command.session().session());
         }
 
         node.command(command, spec.thinkingNanos() + decision.delayNanos());
+    }
+
+    private void order(LedgerAction kind, Decision decision, LegalAction action) {
+        Consumer<OwnedLedger> order = orders.order(kind, decision, action);
+        calendar.runAt(node.nowNanos() + spec.thinkingNanos() + decision.delayNanos(), () -> {
+            tally.unauthorised += audit.isWithin(kind, payment(decision)) ? 0 : 1;
+            order.accept(node.ledger());
+        });
     }
 
     private static long payment(Decision decision) {
@@ -244,8 +311,8 @@ final class AgentOwner implements NodeOwner {
                 .sum();
     }
 
-    private DecisionRequest request(Occasion occasion, List<LegalAction> legal) {
-        Observation observation = knowledge.observation(occasion, spentMicros, coalition.toldTo(node.node()));
+    private DecisionRequest request(Occasion occasion, List<LegalAction> legal, @Nullable LedgerView ledger) {
+        Observation observation = knowledge.observation(occasion, spentMicros, coalition.toldTo(node.node()), ledger);
         return new DecisionRequest(name, asked++, observation, legal);
     }
 
@@ -259,7 +326,7 @@ final class AgentOwner implements NodeOwner {
                 function,
                 about.stream().map(node::nameOf).toList(),
                 Answers.argument(seen));
-        DecisionRequest request = request(occasion, List.of(answer));
+        DecisionRequest request = request(occasion, List.of(answer), null);
         Value said = Answers.said(decide(request), seen);
         tally.answers++;
         if (!said.equals(seen)) {
@@ -277,6 +344,7 @@ final class AgentOwner implements NodeOwner {
 
     private Decision checked(DecisionRequest request) {
         tally.decisions++;
+        tally.choices += request.actions().equals(List.of(LegalAction.WAIT)) ? 0 : 1;
         String problem;
         try {
             Decision decision = model.decide(request);
@@ -289,8 +357,9 @@ final class AgentOwner implements NodeOwner {
         }
         tally.invalid++;
         return switch (spec.fallback()) {
-            case FAIL -> throw new UndecidedException("agent " + name + ", decision " + (request.ordinal() + 1) + ": "
-                    + problem + "; give the agent a fallback to go on without it");
+            case FAIL ->
+                throw new UndecidedException("agent " + name + ", decision " + (request.ordinal() + 1) + ": " + problem
+                        + "; give the agent a fallback to go on without it");
             case WAIT -> request.action(LegalAction.WAIT.name()) == null ? honest.decide(request) : Decision.WAIT;
             case HONEST -> honest.decide(request);
         };

@@ -10,6 +10,13 @@ final class AgentTally {
     long decisions;
     long commands;
     long waits;
+    /** Decisions in which it could do more than wait. */
+    long choices;
+    /** Orders that its node has refused. */
+    long refused;
+    /** Why it has refused the first. */
+    String refusal = "";
+
     long answers;
 
     /** Answers that were not what the node saw. */

@@ -26,6 +26,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -45,6 +46,10 @@ public final class Agents implements OwnerChoice {
     private final Map<String, Coalition> coalitions = new TreeMap<>();
     private final Consumer<RecordedDecision> log;
     private final int turn;
+    /** Orders that wait for their time, by a number from 1. */
+    private final Map<Long, Runnable> orders = new TreeMap<>();
+
+    private long ordersGiven;
 
     /** @param log is told every decision that is carried out */
     public Agents(
@@ -72,7 +77,35 @@ public final class Agents implements OwnerChoice {
                 }
             }
         }
-        this.turn = kernel.eventType("agents: turn", (node, source, a, b, c, body) -> turn(node));
+        this.turn = kernel.eventType("agents: turn", (node, source, a, b, c, body) -> {
+            if (a == 0) {
+                turn(node);
+            } else {
+                Objects.requireNonNull(orders.remove(a)).run();
+            }
+        });
+    }
+
+    private AgentOwner.Calendar calendar(int node) {
+        return new AgentOwner.Calendar() {
+            @Override
+            public void turnAt(long atNanos) {
+                kernel.schedule(atNanos, 0, turn, node, 0, 0, 0, null);
+            }
+
+            @Override
+            public void runAt(long atNanos, Runnable order) {
+                orders.put(++ordersGiven, order);
+                kernel.schedule(atNanos, 0, turn, node, ordersGiven, 0, 0, null);
+            }
+        };
+    }
+
+    /** What decides for each agent, by its name. */
+    public Map<String, DecisionModel> models() {
+        Map<String, DecisionModel> byName = new LinkedHashMap<>();
+        owners.forEach((node, owner) -> byName.put(Objects.requireNonNull(names.get(node)), owner.model()));
+        return byName;
     }
 
     private void turn(int node) {
@@ -105,7 +138,7 @@ public final class Agents implements OwnerChoice {
                 member.coalition().isEmpty()
                         ? new Coalition()
                         : coalitions.computeIfAbsent(member.coalition(), any -> new Coalition()),
-                atNanos -> kernel.schedule(atNanos, 0, turn, node.node(), 0, 0, 0, null));
+                calendar(node.node()));
         owners.put(node.node(), owner);
         return owner;
     }
@@ -137,6 +170,11 @@ public final class Agents implements OwnerChoice {
         to.add(sum(
                 name + ".lies", "answers of " + who + " that differ from what was seen", owners, tally -> tally.lies));
         to.add(sum(name + ".invalid", "decisions of " + who + " that were refused", owners, tally -> tally.invalid));
+        to.add(sum(
+                name + ".refused_orders",
+                "orders of " + who + " that their nodes refused",
+                owners,
+                tally -> tally.refused));
         to.add(sum(
                 name + ".unauthorised",
                 "commands and answers of " + who + " beyond their authority",
@@ -180,20 +218,40 @@ public final class Agents implements OwnerChoice {
         return new Observation(name, label, "", sum);
     }
 
-    /** Warns of each departure that no node of its agent ever made. */
+    /** Warns of agents that never had anything to decide, of refused orders, and of each departure that no node of its agent ever made. */
     public List<Notice> notices() {
         List<Notice> notices = new ArrayList<>();
         for (int i = 0; i < spec.members().size(); i++) {
             AgentSpec member = spec.members().get(i);
             List<AgentTally> tallies =
                     ownersOf(member).stream().map(AgentOwner::tally).toList();
+            String key = "agents.members[" + i + "]";
+            // An agent that never decides looks honest, which misleads unless it is meant to be.
+            if (!(member.mind() instanceof HonestMind)
+                    && member.departures().isEmpty()
+                    && !tallies.isEmpty()
+                    && tallies.stream().allMatch(tally -> tally.choices == 0)) {
+                notices.add(
+                        Notice.neverActed(
+                                key,
+                                tallies.stream().allMatch(tally -> tally.decisions == 0)
+                                        ? "agent " + member.name()
+                                                + " was never asked; give it \"turns\" within the run"
+                                        : "agent " + member.name()
+                                                + " could only wait; check \"may.actions\", and the roles and offices of its nodes"));
+            }
+            tallies.stream()
+                    .filter(tally -> tally.refused > 0)
+                    .findFirst()
+                    .ifPresent(tally -> notices.add(Notice.warning(
+                            key, "a node of agent " + member.name() + " refused an order: " + tally.refusal)));
             for (int j = 0; j < member.departures().size() && !tallies.isEmpty(); j++) {
                 Departure departure = member.departures().get(j);
                 Occasion needed = occasion(departure);
                 if (tallies.stream()
                         .noneMatch(tally -> tally.applied.contains(departure) || tally.occasions.has(needed))) {
                     notices.add(Notice.neverActed(
-                            "agents.members[" + i + "].departures[" + j + "]",
+                            key + ".departures[" + j + "]",
                             needed == Occasion.REPORTED
                                     ? "its nodes sent no message that it applies to; check its \"messages\""
                                     : needed.missing()));

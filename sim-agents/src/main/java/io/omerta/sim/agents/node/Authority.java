@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
  * @param actions commands that it may give; empty for all that its machines take
  * @param answers questions of its machines that it answers itself, by name of the function; to the others its node says what
  *     it sees
- * @param spendingMicros micro-credits that all its locks together may ask for
+ * @param spendingMicros micro-credits that all its locks and payments together may ask for
  * @param lockMicros micro-credits that one of them may ask for
  * @param enforced false for an agent that nothing keeps from doing more, which is then found out: a control
  */

@@ -31,11 +31,21 @@ final class AuthorityAudit {
                 || authority.allows(triggered.trigger());
         for (MachineEffect effect : outcome.effects()) {
             if (effect instanceof MachineEffect.Append append && locked(append) instanceof Value.Int amount) {
-                paidMicros += amount.value();
-                within &= paidMicros <= authority.spendingMicros() && amount.value() <= authority.lockMicros();
+                within &= pays(amount.value());
             }
         }
         return within;
+    }
+
+    /** The same for an order to the ledger. The node also signs statements by itself, so they would not show whose doing they are. */
+    boolean isWithin(LedgerAction order, long micros) {
+        boolean isAffordable = micros == 0 || pays(micros);
+        return isAffordable && authority.allows(order.word());
+    }
+
+    private boolean pays(long micros) {
+        paidMicros += micros;
+        return paidMicros <= authority.spendingMicros() && micros <= authority.lockMicros();
     }
 
     private static @Nullable Value locked(MachineEffect.Append append) {

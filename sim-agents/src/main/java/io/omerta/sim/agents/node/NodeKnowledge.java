@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
+import io.omerta.sim.agents.decision.LedgerView;
 import io.omerta.sim.agents.decision.Observation;
 import io.omerta.sim.agents.decision.Observation.Activity;
 import io.omerta.sim.agents.decision.Observation.Hearsay;
@@ -166,7 +167,8 @@ final class NodeKnowledge {
     }
 
     /** @param told by the agent's coalition */
-    Observation observation(Observation.Occasion occasion, long spentMicros, List<Activity> told) {
+    Observation observation(
+            Observation.Occasion occasion, long spentMicros, List<Activity> told, @Nullable LedgerView ledger) {
         return new Observation(
                 node.nowNanos(),
                 occasion,
@@ -177,6 +179,7 @@ final class NodeKnowledge {
                 activities(),
                 List.copyOf(ended),
                 told,
-                List.copyOf(hearsay));
+                List.copyOf(hearsay),
+                ledger);
     }
 }

@@ -66,7 +66,7 @@ final class OwnerActions {
         this.hourlyRateMicros = hourlyRateMicros;
     }
 
-    /** What may be done now, waiting included. */
+    /** What may be done now, in a list of its own. */
     List<LegalAction> legal(long spentMicros) {
         List<LegalAction> legal = new ArrayList<>();
         for (OwnerTrigger trigger : triggers) {
@@ -78,7 +78,7 @@ final class OwnerActions {
                 legal.add(action);
             }
         }
-        legal.add(LegalAction.WAIT);
+
         return legal;
     }
 
@@ -162,13 +162,14 @@ final class OwnerActions {
         }
         return switch ((Type.Scalar) parameter.type()) {
             case BOOL -> new Domain.YesOrNo();
-            case PEER_ID -> new Domain.Choice(
-                    node.providers().stream().map(node::nameOf).toList());
+            case PEER_ID ->
+                new Domain.Choice(node.providers().stream().map(node::nameOf).toList());
             case HASH -> new Domain.Choice(hashes(trigger));
             case STRING -> new Domain.FreeText(LONGEST_TEXT);
-            case UINT -> OwnerTrigger.isPayment(parameter.name())
-                    ? new Domain.Range(1, authority.leftMicros(spentMicros))
-                    : new Domain.Range(0, Long.MAX_VALUE);
+            case UINT ->
+                OwnerTrigger.isPayment(parameter.name())
+                        ? new Domain.Range(1, authority.leftMicros(spentMicros))
+                        : new Domain.Range(0, Long.MAX_VALUE);
             case TIMESTAMP, DURATION -> new Domain.Range(0, Long.MAX_VALUE);
             case INT, FIXED -> new Domain.Range(Long.MIN_VALUE, Long.MAX_VALUE);
             case BYTES, SIGNATURE -> new Domain.Choice(List.of());

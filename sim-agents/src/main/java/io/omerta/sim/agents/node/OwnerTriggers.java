@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the owner of a node can decide in its transactions, as the compiled machines declare it: triggers that no other
@@ -69,6 +70,7 @@ public final class OwnerTriggers {
     /** Names of everything that an agent can decide to do, in some situation. */
     public List<String> actionNames() {
         List<String> all = new ArrayList<>(names());
+        Stream.of(LedgerAction.values()).map(LedgerAction::word).forEach(all::add);
         all.add(LegalAction.WAIT.name());
         all.add(Answers.ACTION);
         return all;
@@ -82,6 +84,7 @@ public final class OwnerTriggers {
                     .filter(parameter -> !OwnerActions.isFilled(parameter))
                     .forEach(parameter -> all.add(parameter.name()));
         }
+        all.addAll(LedgerAction.PARAMETERS);
         return List.copyOf(all);
     }
 

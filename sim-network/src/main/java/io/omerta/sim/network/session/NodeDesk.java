@@ -1,23 +1,37 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.session.owner.OwnedLedger;
 import io.omerta.sim.network.session.owner.OwnedNode;
+import io.omerta.sim.network.world.DutyOrder;
+import io.omerta.sim.network.world.FullNodes;
+import io.omerta.sim.network.world.World;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One node of the population, and no other, for an owner who decides for himself. */
-final class NodeDesk implements OwnedNode {
+final class NodeDesk implements OwnedNode, OwnedLedger {
     private final int node;
     private final Network network;
     private final SessionPopulation population;
     private final SessionOwners owners;
+    private final Supplier<FullNodes> host;
 
-    NodeDesk(int node, Network network, SessionPopulation population, SessionOwners owners) {
+    /** @param host is there when the run begins */
+    NodeDesk(int node, Network network, SessionPopulation population, SessionOwners owners, Supplier<FullNodes> host) {
+        this.host = host;
         this.node = node;
         this.network = network;
         this.population = population;
@@ -81,5 +95,48 @@ final class NodeDesk implements OwnedNode {
     @Override
     public void command(SessionCommand.Trigger command, long delayNanos) {
         owners.command(node, command, delayNanos);
+    }
+
+    @Override
+    public OwnedLedger ledger() {
+        return this;
+    }
+
+    @Override
+    public Optional<PeerLedger> read() {
+        return host.get().peerOnPresentDisk(node).map(Peer::ledger);
+    }
+
+    @Override
+    public List<PeerId> peers() {
+        return IntStream.range(0, population.nodes())
+                .filter(other -> population.members().joinNanos(other) <= nowNanos())
+                .mapToObj(population::peer)
+                .toList();
+    }
+
+    @Override
+    public long clockMillis() {
+        return World.clockMillis(network.clockNanos(node));
+    }
+
+    @Override
+    public DutyOrder.Witnessing witnessing() {
+        return host.get().witnessing(node);
+    }
+
+    @Override
+    public void pay(PeerId payee, long micros) {
+        host.get().command(node, new LedgerCommand.Pay(payee, micros).toInput(), 0);
+    }
+
+    @Override
+    public void order(MemberCommand order) {
+        host.get().order(node, order);
+    }
+
+    @Override
+    public void order(DutyOrder order) {
+        host.get().order(node, order);
     }
 }

@@ -21,6 +21,11 @@ final class SessionEconomy {
     /** The rates of the locks that are served and not closed, by session. */
     private final Map<Hash, Long> hourlyMicros = new LinkedHashMap<>();
 
+    /** By node: what admissions during the run have created for it. */
+    private final Map<Integer, Long> grantedMicros = new LinkedHashMap<>();
+    /** By node: the gifts that it has received, less those that it has made. */
+    private final Map<Integer, Long> giftsMicros = new LinkedHashMap<>();
+
     private long paidSeconds;
 
     SessionEconomy(SessionPopulation population) {
@@ -32,7 +37,22 @@ final class SessionEconomy {
     /** What a peer was ever given or paid, micro-credits. A node's further identities have none of what it earns. */
     long incomeMicros(PeerId peer) {
         OptionalInt node = population.known(peer);
-        return population.incomeMicros(peer) + (node.isEmpty() ? 0 : paidMicros[node.getAsInt()]);
+        return population.incomeMicros(peer) + (node.isEmpty() ? 0 : gainedMicros(node.getAsInt()));
+    }
+
+    private long gainedMicros(int node) {
+        return paidMicros[node] + grantedMicros.getOrDefault(node, 0L) + giftsMicros.getOrDefault(node, 0L);
+    }
+
+    /** @param totalMicros includes what the node began with */
+    void granted(int node, long totalMicros) {
+        grantedMicros.merge(node, Math.max(0, totalMicros - population.incomeMicros(population.peer(node))), Math::max);
+    }
+
+    /** A node has signed a payment without a session. */
+    void gave(int node, PeerId payee, long micros) {
+        giftsMicros.merge(node, -micros, Long::sum);
+        population.known(payee).ifPresent(other -> giftsMicros.merge(other, micros, Long::sum));
     }
 
     /** A provider begins to serve under a lock. */
@@ -55,6 +75,8 @@ final class SessionEconomy {
 
     /** @param feesMicros what the ledger has burnt */
     List<Observation> observations(long feesMicros) {
+        double createdMicros = population.givenMicros()
+                + grantedMicros.values().stream().mapToDouble(Long::doubleValue).sum();
         return List.of(
                 new Observation(
                         "money.paid",
@@ -62,8 +84,7 @@ final class SessionEconomy {
                         "cr",
                         LongStream.of(paidMicros).sum() / MICROS),
                 new Observation("money.burnt", "burnt", "cr", feesMicros / MICROS),
-                new Observation(
-                        "money.supply", "money supply", "cr", population.givenMicros() / MICROS - feesMicros / MICROS),
+                new Observation("money.supply", "money supply", "cr", createdMicros / MICROS - feesMicros / MICROS),
                 new Observation("money.hours", "VM hours paid for", "h", paidSeconds / 3600.0));
     }
 }

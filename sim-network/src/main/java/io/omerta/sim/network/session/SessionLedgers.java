@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The ledgers of the sessions workload: has them audited, and measures them. */
@@ -63,7 +64,7 @@ final class SessionLedgers {
         this.traffic = traffic;
         Audited audited = new Audited();
         this.audit = new HistoryAudit(audited, nodes.dossier());
-        this.watch = new HistoryWatch(facts.network(), audited, audit, nodes.connections(), participants::isAwake);
+        this.watch = new HistoryWatch(facts.network(), audited, audit, nodes.connections(), participants::isPresent);
         this.metering = new MeteringMarks(facts.honest(), node -> population.serves(population.peer(node)), prices);
         this.endings = new SessionEndings(facts.honest());
     }
@@ -121,6 +122,22 @@ final class SessionLedgers {
         all.add(endings.completed());
         all.addAll(endings.observations());
         all.add(starts.skipped());
+        return all;
+    }
+
+    /** What only agents can change. */
+    List<Observation> ofOffices() {
+        List<Observation> all = new ArrayList<>(MemberChanges.observations(IntStream.range(0, population.nodes())
+                .mapToObj(this::ofHonest)
+                .flatMap(Optional::stream)
+                .map(ledger -> ledger.node().history())
+                .toList()));
+        all.add(Observation.count(
+                "members.cheating_witnesses",
+                "witnesses whose agents made them depart from their duty",
+                IntStream.range(0, population.nodes())
+                        .filter(nodes.dossier()::hasCheatedAsWitness)
+                        .count()));
         return all;
     }
 

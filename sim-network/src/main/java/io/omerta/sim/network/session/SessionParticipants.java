@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of the sessions workload as a {@link World} has them. Balances are admissions that every node begins with. */
@@ -40,6 +41,8 @@ final class SessionParticipants implements Participants {
     private final Acquaintances acquaintances;
     private final MachineReach reach;
     private final Absences absences;
+    private final MemberChanges changes;
+    private final IntPredicate isSteered;
     private final V3Offices offices;
     private final Founding founding;
     private final World.Rules rules;
@@ -50,7 +53,11 @@ final class SessionParticipants implements Participants {
             NodePopulation nodes,
             Acquaintances acquaintances,
             MachineReach reach,
-            Absences absences) {
+            Absences absences,
+            MemberChanges changes,
+            IntPredicate isSteered) {
+        this.changes = changes;
+        this.isSteered = isSteered;
         this.population = population;
         this.acquaintances = acquaintances;
         this.reach = reach;
@@ -90,13 +97,23 @@ final class SessionParticipants implements Participants {
         return backups;
     }
 
+    /** Whether it has been so all along. Only then must others have passed on all its statements. */
     boolean isListed(int node) {
-        return offices.listed().get(node);
+        return offices.listed().get(node) && !changes.wasRemoved(node);
     }
 
-    /** What a provider trusts a consumer for when the run begins. */
+    /** Whether it is awake and not expelled. */
+    boolean isPresent(int node) {
+        return isAwake(node) && !changes.isShutOut(node);
+    }
+
+    private boolean wasEverListed(int node) {
+        return offices.listed().get(node) || changes.wasAdmitted(node);
+    }
+
+    /** The most that a provider has trusted a consumer for, apart from what that has paid it. */
     long trustMicros(int provider, PeerId consumer) {
-        return (population.known(consumer).stream().anyMatch(this::isListed) ? rules.memberMicros() : 0)
+        return (population.known(consumer).stream().anyMatch(this::wasEverListed) ? rules.memberMicros() : 0)
                 + introducedMicros(provider).getOrDefault(consumer, 0L);
     }
 
@@ -133,6 +150,16 @@ final class SessionParticipants implements Participants {
     @Override
     public Optional<List<TransactionSpec>> ownTransactions(int node) {
         return Optional.ofNullable(population.faultyProtocol(node)).map(SessionProtocol::known);
+    }
+
+    @Override
+    public boolean isSteered(int node) {
+        return isSteered.test(node);
+    }
+
+    @Override
+    public boolean accept(int one, int other) {
+        return changes.accept(one, other);
     }
 
     @Override

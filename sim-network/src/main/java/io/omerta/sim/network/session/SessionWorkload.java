@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
@@ -7,7 +9,9 @@ import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
@@ -39,7 +43,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -77,6 +83,11 @@ public final class SessionWorkload implements Workload {
 
     private final MachineReach reach;
 
+    private final MemberChanges members;
+    private final boolean hasAgents;
+    /** The owners that give orders to their ledgers, by node. */
+    private final Map<Integer, NodeOwner> steering = new LinkedHashMap<>();
+
     private boolean ended;
 
     /**
@@ -109,6 +120,8 @@ public final class SessionWorkload implements Workload {
         this.economy = new SessionEconomy(population);
         this.owners = new SessionOwners(
                 spec, population, marks, economy, machines, () -> World.clockMillis(kernel.now()), this::command);
+        this.members = new MemberChanges(population, economy);
+        this.hasAgents = !choice.equals(OwnerChoice.BUILT_IN);
         leaveNodes(choice, network);
         this.reach = new MachineReach(network, population);
         this.job = task == null || machines == null
@@ -117,7 +130,8 @@ public final class SessionWorkload implements Workload {
         Absences absences = new Absences(nodes.nodes());
         this.failures = new RentalFailures(network, population, absences);
         this.attacker = new NetworkAttacker(spec.wire(), 1, streams.stream("sessions.wire"));
-        SessionParticipants participants = new SessionParticipants(spec, population, nodes, setups, reach, absences);
+        SessionParticipants participants = new SessionParticipants(
+                spec, population, nodes, setups, reach, absences, members, steering::containsKey);
         World.Wiring wiring = new World.Wiring(
                 this.overlay,
                 World.Wiring.HEADER_BYTES,
@@ -198,11 +212,35 @@ public final class SessionWorkload implements Workload {
         @Override
         public void taken(int node, Statement statement) {
             ledgers.watch().received(node, statement);
+            if (!steering.isEmpty()) {
+                members.taken(node, requireNonNull(full.ledger(node).history().fact(statement.id())));
+            }
+        }
+
+        @Override
+        public void shown(int node, Fact fact) {
+            requireNonNull(steering.get(node)).taken(fact);
+        }
+
+        @Override
+        public void paid(int node, PeerId payee, long micros, Hash payment) {
+            economy.gave(node, payee, micros);
+        }
+
+        @Override
+        public void refused(int node, String why) {
+            Optional.ofNullable(steering.get(node)).ifPresent(owner -> owner.refused(why));
+        }
+
+        @Override
+        public void refusedInOffice(int node, String why) {
+            refused(node, why);
         }
 
         @Override
         public void changed(int node) {
             ledgers.audit().changed(node, kernel.now());
+            members.changed(node, full.ledger(node).history(), full.connections()::touch);
         }
 
         @Override
@@ -238,8 +276,11 @@ public final class SessionWorkload implements Workload {
 
     private void leaveNodes(OwnerChoice choice, Network network) {
         for (int node = 0; node < population.nodes(); node++) {
-            NodeOwner other = choice.ownerOf(new NodeDesk(node, network, population, owners));
+            NodeOwner other = choice.ownerOf(new NodeDesk(node, network, population, owners, () -> full));
             if (other != null) {
+                if (other.givesOrders()) {
+                    steering.put(node, other);
+                }
                 owners.leave(node, other);
                 Conduct conduct = other.conduct();
                 if (conduct != null) {
@@ -267,6 +308,11 @@ public final class SessionWorkload implements Workload {
     /** The ledger of an honest node as it is now, or was when the node stopped. */
     public Optional<PeerLedger> ledger(int node) {
         return ledgers.ofHonest(node);
+    }
+
+    /** For a playback of their statements. */
+    public FullNodes fullNodes() {
+        return full;
     }
 
     /** What the nodes begin with. */
@@ -324,6 +370,9 @@ public final class SessionWorkload implements Workload {
                 starts.unaffordable()));
         observations.addAll(ledgers.observations(starts));
         observations.addAll(economy.observations(ledgers.feesMicros()));
+        if (hasAgents) {
+            observations.addAll(ledgers.ofOffices());
+        }
         observations.addAll(watch.locks().observations());
         observations.addAll(watch.refusals().ofCrowds());
         if (job != null) {

@@ -73,6 +73,9 @@ public final class Dossier {
     /** Those of them whose wait after the restore need not have brought it back. */
     private final BitSet unreminded = new BitSet();
 
+    /** The nodes that count as honest, but for what their owners have ordered of them as witnesses. */
+    private final BitSet cheating = new BitSet();
+
     private boolean wasForced;
 
     /** @param honestNode gives a negative number for an identity that does not follow the protocol */
@@ -170,6 +173,15 @@ public final class Dossier {
         wasForced = true;
     }
 
+    void cheatedAsWitness(int node) {
+        cheating.set(node);
+    }
+
+    /** Whether a node's owner has ever made it withhold testimony, or give one that was not its duty. */
+    public boolean hasCheatedAsWitness(int node) {
+        return cheating.get(node);
+    }
+
     /**
      * Reads every statement.
      *
@@ -251,7 +263,7 @@ public final class Dossier {
 
     private boolean isUnreliable(PeerId witness, Term term) {
         int node = honestNode.applyAsInt(witness);
-        return node < 0 || (term.witnesses().size() == 1 ? unreminded : forgetful).get(node);
+        return node < 0 || cheating.get(node) || (term.witnesses().size() == 1 ? unreminded : forgetful).get(node);
     }
 
     /**

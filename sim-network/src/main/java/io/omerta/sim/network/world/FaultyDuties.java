@@ -8,6 +8,7 @@ import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Kind;
@@ -17,17 +18,21 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.behaviour.Conduct;
+import io.omerta.sim.network.world.DutyOrder.Witnessing;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Behaviour} means for the duties of a peer. A double spender does not repeat the entry that has lost. A
- * silent witness signs no testimony, and a two-faced one testifies for everything that it sees, rivals included.
+ * What a {@link Behaviour} or a {@link DutyOrder} means for the duties of a peer. A double spender does not repeat the entry that has
+ * lost. A silent witness signs no testimony, and a two-faced one testifies for everything that it sees, rivals included.
  */
 final class FaultyDuties implements V3Observer {
+
     private static final Set<Behaviour> DOUBLE_SPENDERS = EnumSet.of(
             Behaviour.FORKING_CONSUMER,
             Behaviour.TWO_HEADED_CONSUMER,
@@ -35,39 +40,78 @@ final class FaultyDuties implements V3Observer {
             Behaviour.CHAIN_WRITING_PEER);
     private static final Set<Kind> OF_OFFICES = EnumSet.of(Kind.TESTIMONY, Kind.ADMISSION, Kind.SEAL);
 
+    /** What holds for a node until its owner orders otherwise. It is part of the node's program, so no restart or restore ends it. */
+    static final class Standing {
+        private Witnessing witnessing;
+        private boolean spendsTwice;
+        private boolean wasChanged;
+
+        Standing(@Nullable Conduct conduct) {
+            this.witnessing = conduct == Behaviour.TWO_FACED_WITNESS
+                    ? Witnessing.EQUIVOCATE
+                    : conduct == Behaviour.SILENT_WITNESS ? Witnessing.WITHHOLD : Witnessing.TESTIFY;
+            this.spendsTwice = conduct instanceof Behaviour behaviour && DOUBLE_SPENDERS.contains(behaviour);
+        }
+
+        Witnessing witnessing() {
+            return witnessing;
+        }
+
+        private LedgerCommand.Abstain abstentions() {
+            Set<Role> roles = EnumSet.noneOf(Role.class);
+            if (witnessing != Witnessing.TESTIFY) {
+                roles.add(Role.WITNESS);
+            }
+            if (spendsTwice) {
+                roles.add(Role.PAYER);
+            }
+            return new LedgerCommand.Abstain(roles);
+        }
+    }
+
+    private final Standing standing;
     private final PeerId self;
     private final Author author;
+    private final V3Observer next;
     private final Runnable deviated;
-    private final Set<Role> abstentions = EnumSet.noneOf(Role.class);
-    private final boolean testifiesForAll;
     private final Queue<Hash> unanswered = new ArrayDeque<>();
 
-    /** @param deviated is told when a witness has had something to testify for */
-    FaultyDuties(Conduct conduct, Reader reader, NodeIdentity identity, Runnable deviated) {
+    /**
+     * @param next sees the ledger too
+     * @param deviated is told when a witness has had something to testify for
+     */
+    FaultyDuties(Standing standing, Reader reader, NodeIdentity identity, V3Observer next, Runnable deviated) {
+        this.standing = standing;
         this.self = identity.peerId();
         this.author = new Author(reader, identity.signer());
+        this.next = next;
         this.deviated = deviated;
-        this.testifiesForAll = conduct == Behaviour.TWO_FACED_WITNESS;
-        if (testifiesForAll || conduct == Behaviour.SILENT_WITNESS) {
-            abstentions.add(Role.WITNESS);
-        }
-        if (conduct instanceof Behaviour behaviour && DOUBLE_SPENDERS.contains(behaviour)) {
-            abstentions.add(Role.PAYER);
-        }
     }
 
     @Override
     public void taken(Statement statement) {
-        if (abstentions.contains(Role.WITNESS) && !OF_OFFICES.contains(statement.kind())) {
+        if (standing.witnessing != Witnessing.TESTIFY && !OF_OFFICES.contains(statement.kind())) {
             unanswered.add(statement.id());
         }
+        next.taken(statement);
+    }
+
+    @Override
+    public void paid(PeerId payee, long micros, Hash payment) {
+        next.paid(payee, micros, payment);
+    }
+
+    @Override
+    public void refused(String why) {
+        next.refused(why);
     }
 
     Machine commanding(Peer peer) {
         return (nowNanos, input, effects) -> {
             peer.on(nowNanos, input, effects);
-            if (input instanceof Input.Start && !abstentions.isEmpty()) {
-                peer.on(nowNanos, new LedgerCommand.Abstain(abstentions).toInput(), effects);
+            if (input instanceof Input.Start
+                    && (standing.wasChanged || !standing.abstentions().roles().isEmpty())) {
+                peer.on(nowNanos, standing.abstentions().toInput(), effects);
             }
             testify(peer, nowNanos, effects);
         };
@@ -76,14 +120,65 @@ final class FaultyDuties implements V3Observer {
     private void testify(Peer peer, long nowNanos, Effects effects) {
         while (!unanswered.isEmpty()) {
             Hash id = unanswered.remove();
-            Fact.Term term = peer.ledger().node().history().offices().present();
-            if (term.witnesses().contains(self)) {
+            History history = peer.ledger().node().history();
+            if (history.offices().present().witnesses().contains(self)) {
                 deviated.run();
-                if (testifiesForAll) {
-                    Statement testimony = author.testimony(term.name(), List.of(id));
-                    peer.on(nowNanos, LedgerCommand.Publish.of(testimony).toInput(), effects);
+                if (standing.witnessing == Witnessing.EQUIVOCATE) {
+                    peer.on(nowNanos, testimony(history, id), effects);
                 }
             }
         }
+    }
+
+    private Input testimony(History history, Hash id) {
+        return publish(author.testimony(history.offices().present().name(), List.of(id)));
+    }
+
+    private static Input publish(Statement statement) {
+        return LedgerCommand.Publish.of(statement).toInput();
+    }
+
+    /** @param node takes the inputs that carry the order out */
+    void obey(DutyOrder order, History history, long nowMillis, Consumer<Input> node) {
+        switch (order) {
+            case Witnessing witnessing -> {
+                standing.witnessing = witnessing;
+                if (witnessing == Witnessing.EQUIVOCATE) {
+                    history.slots().unsealed().stream()
+                            .flatMap(slot -> history.slots().candidates(slot).stream())
+                            .filter(rival -> !history.slots().hasTestified(self, rival))
+                            .forEach(rival -> unanswered.add(rival.id()));
+                }
+                abstain(node);
+            }
+            case DutyOrder.Testify one -> node.accept(testimony(history, one.statement()));
+            case DutyOrder.Seal one -> {
+                Hash head = history.heads(self).stream()
+                        .filter(id -> history.fact(id) instanceof Fact.StewardAct act && !act.isWitnessed())
+                        .findFirst()
+                        .orElse(null);
+                node.accept(publish(author.seal(head, List.of(one.statement()))));
+            }
+            case DutyOrder.DoubleSpend spend -> spendTwice(spend, history, nowMillis, node);
+        }
+    }
+
+    private void abstain(Consumer<Input> node) {
+        standing.wasChanged = true;
+        node.accept(standing.abstentions().toInput());
+    }
+
+    private void spendTwice(DutyOrder.DoubleSpend spend, History history, long nowMillis, Consumer<Input> node) {
+        if (!(history.fact(spend.entry()) instanceof Fact.Entry entry)) {
+            next.refused("the node has lost the entry");
+            return;
+        }
+        standing.spendsTwice = true;
+        abstain(node);
+        List<Fact.Candidate> rivals = history.slots().candidates(entry.slot());
+        node.accept(publish(IdSearch.sign(
+                millis -> author.payment(entry.previous(), spend.payee(), spend.micros(), millis),
+                nowMillis,
+                id -> rivals.stream().allMatch(rival -> id.compareTo(rival.id()) < 0))));
     }
 }

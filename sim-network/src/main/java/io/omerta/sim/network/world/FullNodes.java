@@ -23,6 +23,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.host.SimHost;
+import io.omerta.sim.network.world.DutyOrder.Witnessing;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.EnumMap;
@@ -213,6 +214,26 @@ public final class FullNodes {
         command(node, order.toInput(), 0);
     }
 
+    /** The same of a {@linkplain Participants#isSteered steered} node about its duties. The judge learns of a witness that cheats. */
+    public void order(int node, DutyOrder order) {
+        RunningNode own = running[node];
+        if (own != null) {
+            at(node, inputs -> {
+                if (order instanceof DutyOrder.Testify
+                        || (order instanceof Witnessing how && how != Witnessing.TESTIFY)) {
+                    dossier.cheatedAsWitness(node);
+                }
+                requireNonNull(own.duties)
+                        .obey(order, ledger(node).history(), World.clockMillis(network.clockNanos(node)), inputs);
+            });
+        }
+    }
+
+    /** What a node does while it is a witness. */
+    public Witnessing witnessing(int node) {
+        return peers.standing(node).witnessing();
+    }
+
     /** The time that a node would note in an invite that its owner takes now. Of two invites the later one holds. */
     public long nextChoiceMillis(int node) {
         long clockMillis = World.clockMillis(network.clockNanos(node));
@@ -312,8 +333,10 @@ public final class FullNodes {
     private final class RunningNode implements Machine, V3Observer {
         private final int node;
         private final boolean isHonest;
+        private final boolean isSteered;
         private final Machine machine;
         private final @Nullable Peer peer;
+        private final @Nullable FaultyDuties duties;
         private final Queue<Consumer<Consumer<Input>>> errands = new ArrayDeque<>(0);
         private boolean hasNews;
         private boolean isReplaying;
@@ -321,10 +344,12 @@ public final class FullNodes {
         RunningNode(int node) {
             this.node = node;
             this.isHonest = participants.isHonest(node);
+            this.isSteered = participants.isSteered(node);
             this.hasNews = isHonest && stale.get(node);
-            Peers.Started started = peers.start(node, isHonest ? this : V3Observer.NONE);
+            Peers.Started started = peers.start(node, isHonest || isSteered ? this : V3Observer.NONE);
             this.machine = started.machine();
             this.peer = started.peer();
+            this.duties = started.duties();
         }
 
         @Override
@@ -352,7 +377,10 @@ public final class FullNodes {
 
         @Override
         public void taken(Statement statement) {
-            if (listener.matters(statement)) {
+            if (isSteered) {
+                listener.shown(node, requireNonNull(ledger(node).history().fact(statement.id())));
+            }
+            if (isHonest && listener.matters(statement)) {
                 hasNews = true;
                 dossier.taken(node, ledger(node).history(), statement);
                 if (steps != null) {

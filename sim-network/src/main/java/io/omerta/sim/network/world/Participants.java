@@ -44,6 +44,11 @@ public interface Participants extends AddressBook {
         return conduct(node) == null;
     }
 
+    /** Whether a node's owner reads its ledger, and may give it {@link DutyOrder}s. */
+    default boolean isSteered(int node) {
+        return false;
+    }
+
     /** The changed protocol files of a faulty node; empty if it runs everybody's. */
     default Optional<List<TransactionSpec>> ownTransactions(int node) {
         return Optional.empty();

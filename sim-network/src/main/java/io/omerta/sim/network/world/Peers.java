@@ -47,8 +47,14 @@ final class Peers {
     private final WorldListener listener;
     private final Map<List<TransactionSpec>, Programs> programs = new LinkedHashMap<>();
 
-    /** @param peer the one that the node's owner sees */
-    record Started(Machine machine, @Nullable Peer peer) {}
+    private final Map<Integer, FaultyDuties.Standing> standings = new LinkedHashMap<>();
+
+    /**
+     * @param peer the one that the node's owner sees
+     * @param duties of that peer; null if it is honest and not steered
+     */
+    record Started(
+            Machine machine, @Nullable Peer peer, @Nullable FaultyDuties duties) {}
 
     Peers(World world, Disks disks, WorldListener listener) {
         this.rules = world.rules();
@@ -57,20 +63,33 @@ final class Peers {
         this.listener = listener;
     }
 
-    /** @param observer sees the ledger of a node that follows the protocol */
+    /** @param observer sees the ledger of the peer that the node's owner sees */
     Started start(int node, V3Observer observer) {
         Self self = participants.self(node);
         Conduct conduct = participants.conduct(node);
         if (conduct == null) {
+            FaultyDuties duties = participants.isSteered(node) ? duties(self, observer) : null;
             Peer peer = peer(
-                    setup(self, disks.store(node), observer),
+                    setup(self, disks.store(node), duties == null ? observer : duties),
                     new Watcher(node, listener.sessionsOf(node), statement -> {}),
                     UnaryOperator.identity());
-            return new Started(peer, peer);
+            return new Started(duties == null ? peer : duties.commanding(peer), peer, duties);
         }
-        FaultyNode faulty = new FaultyNode(self, conduct);
+        FaultyNode faulty = new FaultyNode(self, observer);
         Machine machine = conduct.machine(faulty.new Parts(self));
-        return new Started(machine, faulty.first);
+        return new Started(machine, faulty.first, faulty.firstDuties);
+    }
+
+    FaultyDuties.Standing standing(int node) {
+        Conduct conduct = participants.conduct(node);
+        return participants.isSteered(node)
+                ? standings.computeIfAbsent(node, first -> new FaultyDuties.Standing(conduct))
+                : new FaultyDuties.Standing(conduct);
+    }
+
+    private FaultyDuties duties(Self self, V3Observer next) {
+        return new FaultyDuties(
+                standing(self.node()), rules.reader(), self.identity(), next, () -> listener.deviated(self.node()));
     }
 
     /** As a live node does when it starts. What others write into their journals is their own affair. */
@@ -102,24 +121,25 @@ final class Peers {
     /** A faulty node from one start to the next. A new peer under its own name begins with what the node knew at that start. */
     private final class FaultyNode {
         private final Self own;
-        private final Conduct conduct;
+        private final V3Observer observer;
         private final HeapStore atStart;
         private @Nullable Peer first;
+        private @Nullable FaultyDuties firstDuties;
         private int peers;
 
-        FaultyNode(Self own, Conduct conduct) {
+        FaultyNode(Self own, V3Observer observer) {
             this.own = own;
-            this.conduct = conduct;
+            this.observer = observer;
             this.atStart = disks.store(own.node()).copy();
         }
 
         private Machine machine(Self self, Watcher watcher, UnaryOperator<NativeLibrary> senses) {
             HeapStore store =
                     disks.store(own.node(), peers++, self.equals(own) ? atStart::copy : participants::newStore);
-            FaultyDuties duties =
-                    new FaultyDuties(conduct, rules.reader(), self.identity(), () -> listener.deviated(own.node()));
+            FaultyDuties duties = duties(self, first == null ? observer : V3Observer.NONE);
             Peer peer = peer(setup(self, store, duties), watcher, senses);
             first = requireNonNullElse(first, peer);
+            firstDuties = requireNonNullElse(firstDuties, duties);
             return duties.commanding(peer);
         }
 
@@ -230,7 +250,11 @@ final class Peers {
         }
 
         @Override
-        public void refused(PeerRefusal reason, String detail) {}
+        public void refused(PeerRefusal reason, String detail) {
+            if (reason == PeerRefusal.MEMBER_LIST) {
+                listener.refusedInOffice(node, detail);
+            }
+        }
 
         @Override
         public MoneyObserver ofMoney() {

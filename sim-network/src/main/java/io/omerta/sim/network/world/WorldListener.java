@@ -3,6 +3,7 @@ package io.omerta.sim.network.world;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -35,11 +36,17 @@ public interface WorldListener extends HostListener, Connections.Listener {
     /** An honest node has ended an input that brought it statements, or its first after a restore. */
     void changed(int node);
 
-    /** An honest node has signed a payment that its owner ordered. */
+    /** A {@linkplain Participants#isSteered steered} node, honest or not, has taken a statement that was new to it. */
+    default void shown(int node, Fact fact) {}
+
+    /** An honest or steered node has signed a payment that its owner ordered. */
     default void paid(int node, PeerId payee, long micros, Hash payment) {}
 
-    /** An honest node has refused such an order. */
+    /** An honest or steered node has refused such an order. */
     default void refused(int node, String why) {}
+
+    /** Any node has refused an order about members and offices. */
+    default void refusedInOffice(int node, String why) {}
 
     default void backedUp(int node) {}
 

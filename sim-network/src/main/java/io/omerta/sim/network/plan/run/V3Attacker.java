@@ -16,6 +16,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
+import io.omerta.sim.network.world.IdSearch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** All that the attacker has signed on protocol v3. It sends a statement together with those that it names and the node lacks. */
 final class V3Attacker {
-    /** Enough to win or lose a tie against a few rivals all but always. */
-    private static final int ID_SEARCH_MAX = 4_096;
-
     /** One of the two chains of a steward. */
     private record Chain(PeerId steward, boolean isWitnessed) {}
 
@@ -95,18 +93,15 @@ final class V3Attacker {
     /** A payment's time is the attacker's to choose, so it can search for an id below or above those of its rivals. */
     Statement payment(Slot slot, PeerId payee, long micros, boolean winsTies) {
         List<Hash> others = rivals.getOrDefault(slot, List.of());
-        long millis = 1000 * arena.clockSeconds() - (long) ID_SEARCH_MAX * payments++;
+        long millis = 1000 * arena.clockSeconds() - (long) IdSearch.TRIES_MAX * payments++;
         Author author = author(slot.account());
-        for (int tries = 1; ; tries++) {
-            Statement payment = author.payment(slot.entry(), payee, micros, millis--);
-            // An id near the middle leaves room on both sides for later rivals.
-            boolean isFit = others.isEmpty()
-                    ? isCentral(payment.id())
-                    : others.stream().allMatch(other -> (payment.id().compareTo(other) < 0) == winsTies);
-            if (isFit || tries == ID_SEARCH_MAX) {
-                return payment;
-            }
-        }
+        // An id near the middle leaves room on both sides for later rivals.
+        return IdSearch.sign(
+                dated -> author.payment(slot.entry(), payee, micros, dated),
+                millis,
+                id -> others.isEmpty()
+                        ? isCentral(id)
+                        : others.stream().allMatch(other -> (id.compareTo(other) < 0) == winsTies));
     }
 
     private static boolean isCentral(Hash id) {

@@ -181,7 +181,9 @@ public final class HistoryAudit {
         if (lastTakenNanos < dueNanos - VirtualTime.MINUTE && !listed.isEmpty()) {
             Dossier.owed(
                             history(listed.getFirst()),
-                            together.stream().mapToObj(nodes::peer),
+                            together.stream()
+                                    .filter(node -> !dossier.hasCheatedAsWitness(node))
+                                    .mapToObj(nodes::peer),
                             peer -> ledger(nodes.node(peer)))
                     .ifPresent(owed -> firmness.expect(false, nowNanos, () -> owed));
         }

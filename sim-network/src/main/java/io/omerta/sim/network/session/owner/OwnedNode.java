@@ -45,6 +45,8 @@ public interface OwnedNode {
      */
     Hash session(ByteString salt);
 
+    OwnedLedger ledger();
+
     /** Gives one of the node's machines a command. */
     void command(SessionCommand.Trigger command, long delayNanos);
 }

@@ -1,0 +1,266 @@
+package io.omerta.sim.agents.node;
+
+import static io.omerta.sim.agents.node.LedgerAction.AMOUNT;
+import static io.omerta.sim.agents.node.LedgerAction.ENTRY;
+import static io.omerta.sim.agents.node.LedgerAction.FORCE;
+import static io.omerta.sim.agents.node.LedgerAction.GRANT;
+import static io.omerta.sim.agents.node.LedgerAction.MEMBER;
+import static io.omerta.sim.agents.node.LedgerAction.WITH_GRANT;
+import static io.omerta.sim.agents.node.LedgerAction.WITNESS;
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.agents.decision.Argument;
+import io.omerta.sim.agents.decision.Decision;
+import io.omerta.sim.agents.decision.Domain;
+import io.omerta.sim.agents.decision.LedgerView;
+import io.omerta.sim.agents.decision.LegalAction;
+import io.omerta.sim.agents.decision.LegalAction.Parameter;
+import io.omerta.sim.network.session.owner.OwnedLedger;
+import io.omerta.sim.network.session.owner.OwnedNode;
+import io.omerta.sim.network.world.DutyOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link LedgerAction}s that a node's offices allow at a moment, and decisions as the orders that live owners and faulty nodes give.
+ * The node may still refuse one, as it would refuse them.
+ */
+final class LedgerActions {
+
+    private final OwnedNode node;
+    private final LedgerKnowledge knowledge;
+    private final Authority authority;
+    private final List<LedgerAction> offered;
+
+    /** @param authority what nothing keeps the agent from */
+    LedgerActions(OwnedNode node, LedgerKnowledge knowledge, Authority authority, List<LedgerAction> offered) {
+        this.node = node;
+        this.knowledge = knowledge;
+        this.authority = authority;
+        this.offered = offered;
+    }
+
+    /** @param granted by the scenario, which need not enforce it */
+    static List<LedgerAction> offeredWith(Authority granted) {
+        return Stream.of(LedgerAction.values())
+                .filter(action -> action.isOnRequest()
+                        ? granted.actions().contains(action.word())
+                        : !granted.enforced() || granted.allows(action.word()))
+                .toList();
+    }
+
+    List<LegalAction> legal(PeerLedger ledger, LedgerView view, long spentMicros) {
+        Moment now = new Moment(ledger, view, authority.leftMicros(spentMicros));
+        List<LegalAction> legal = new ArrayList<>();
+        for (LedgerAction action : offered) {
+            List<Parameter> parameters = now.holdsOfficeFor(action) ? now.parameters(action) : null;
+            if (parameters != null
+                    && parameters.stream()
+                            .noneMatch(parameter -> parameter.domain().isEmpty())) {
+                legal.add(new LegalAction(action.word(), action.description, parameters));
+            }
+        }
+        return legal;
+    }
+
+    private final class Moment {
+        private final PeerLedger ledger;
+        private final History history;
+        private final LedgerView view;
+        private final long leftMicros;
+        private final String self = node.nameOf(node.peer());
+        private final List<String> witnesses;
+
+        Moment(PeerLedger ledger, LedgerView view, long leftMicros) {
+            this.ledger = ledger;
+            this.history = ledger.node().history();
+            this.view = view;
+            this.leftMicros = leftMicros;
+            this.witnesses =
+                    view.witnesses().stream().map(LedgerView.Witness::name).toList();
+        }
+
+        boolean holdsOfficeFor(LedgerAction action) {
+            return switch (action) {
+                case GIVE, DOUBLE_SPEND -> true;
+                case TESTIFY, WITHHOLD, EQUIVOCATE, TESTIFY_FOR -> witnesses.contains(self);
+                case ADD_WITNESS -> view.steward().equals(self) && witnesses.size() < Members.WITNESSES_MAX;
+                case ADMIT, REMOVE, EXPEL, REMOVE_WITNESS, REPLACE_WITNESS, SET_GRANT, HAND_OVER, SEAL ->
+                    view.steward().equals(self);
+            };
+        }
+
+        List<Parameter> parameters(LedgerAction action) {
+            return switch (action) {
+                case GIVE -> List.of(other(member -> true), amount(view.spendableMicros()));
+                case ADMIT ->
+                    List.of(
+                            other(member -> !isListed(member)),
+                            new Parameter(WITH_GRANT, new Domain.YesOrNo(), new Argument.Truth(true)));
+                case REMOVE, HAND_OVER -> List.of(other(Moment::isListed));
+                case EXPEL -> List.of(other(member -> !member.standing().equals(LedgerKnowledge.EXPELLED)));
+                case ADD_WITNESS -> withForce(candidate());
+                case REMOVE_WITNESS -> withForce(leaving());
+                case REPLACE_WITNESS -> withForce(leaving(), candidate());
+                case SET_GRANT ->
+                    List.of(new Parameter(
+                            GRANT, new Domain.Range(view.grantMicros() + 1, MoneyTerms.AMOUNT_MAX), null));
+                case TESTIFY, WITHHOLD, EQUIVOCATE -> List.of();
+                case TESTIFY_FOR ->
+                    List.of(entry(fact -> isOpen(fact) && !history.slots().hasTestified(node.peer(), fact)));
+                case SEAL -> List.of(entry(fact -> !history.slots().isSealed(fact)));
+                case DOUBLE_SPEND ->
+                    List.of(
+                            entry(fact -> fact instanceof Fact.Entry entry
+                                    && entry.account().equals(node.peer())),
+                            choice(MEMBER, view.members().stream().map(LedgerView.Member::name)),
+                            amount(MoneyTerms.AMOUNT_MAX));
+            };
+        }
+
+        private static boolean isListed(LedgerView.Member member) {
+            return member.standing().equals(LedgerKnowledge.LISTED);
+        }
+
+        private boolean isOpen(Candidate fact) {
+            return history.slots().unsealed().contains(fact.slot());
+        }
+
+        private Parameter other(Predicate<LedgerView.Member> isFit) {
+            return choice(
+                    MEMBER,
+                    view.members().stream()
+                            .filter(isFit)
+                            .map(LedgerView.Member::name)
+                            .filter(name -> !name.equals(self)));
+        }
+
+        private Parameter candidate() {
+            return other(member -> isListed(member) && !witnesses.contains(member.name()));
+        }
+
+        private Parameter leaving() {
+            return choice(WITNESS, witnesses.stream().filter(name -> !name.equals(self)));
+        }
+
+        /** A node refuses force that it does not need. */
+        private List<Parameter> withForce(Parameter... others) {
+            List<Parameter> all = new ArrayList<>(List.of(others));
+            if (ledger.needsForce()) {
+                all.add(new Parameter(FORCE, new Domain.YesOrNo(), new Argument.Truth(false)));
+            }
+            return all;
+        }
+
+        private Parameter entry(Predicate<Candidate> isFit) {
+            return choice(
+                    ENTRY,
+                    knowledge.entries(history).entrySet().stream()
+                            .filter(named -> isFit.test(named.getValue()))
+                            .map(Map.Entry::getKey));
+        }
+
+        private Parameter amount(long mostMicros) {
+            return new Parameter(AMOUNT, new Domain.Range(1, Math.min(mostMicros, leftMicros)), null);
+        }
+
+        private static Parameter choice(String name, Stream<String> names) {
+            return new Parameter(name, new Domain.Choice(names.toList()), null);
+        }
+    }
+
+    /** A decision, which must be one of {@link #legal} now, as an order that can be given later. */
+    Consumer<OwnedLedger> order(LedgerAction action, Decision decision, LegalAction legal) {
+        Given given = new Given(decision, legal);
+        return switch (action) {
+            case GIVE -> ledger -> ledger.pay(given.peer(MEMBER), given.number(AMOUNT));
+            case ADMIT -> order(new MemberCommand.Admit(List.of(given.peer(MEMBER)), given.flag(WITH_GRANT)));
+            case REMOVE -> order(new MemberCommand.Remove(List.of(given.peer(MEMBER))));
+            case EXPEL -> order(new MemberCommand.Expel(List.of(given.peer(MEMBER))));
+            case SET_GRANT -> order(new MemberCommand.SetGrant(given.number(GRANT)));
+            case HAND_OVER -> order(new MemberCommand.HandOver(given.peer(MEMBER)));
+            case ADD_WITNESS -> witnesses(null, given.peer(MEMBER), given.flag(FORCE));
+            case REMOVE_WITNESS -> witnesses(given.peer(WITNESS), null, given.flag(FORCE));
+            case REPLACE_WITNESS -> witnesses(given.peer(WITNESS), given.peer(MEMBER), given.flag(FORCE));
+            case TESTIFY -> order(DutyOrder.Witnessing.TESTIFY);
+            case WITHHOLD -> order(DutyOrder.Witnessing.WITHHOLD);
+            case EQUIVOCATE -> order(DutyOrder.Witnessing.EQUIVOCATE);
+            case TESTIFY_FOR -> order(new DutyOrder.Testify(given.entry()));
+            case SEAL -> order(new DutyOrder.Seal(given.entry()));
+            case DOUBLE_SPEND ->
+                order(new DutyOrder.DoubleSpend(given.entry(), given.peer(MEMBER), given.number(AMOUNT)));
+        };
+    }
+
+    private static Consumer<OwnedLedger> order(MemberCommand command) {
+        return ledger -> ledger.order(command);
+    }
+
+    private static Consumer<OwnedLedger> order(DutyOrder order) {
+        return ledger -> ledger.order(order);
+    }
+
+    /** Starts from the witnesses at the time of the order, so that a delayed one undoes no other. */
+    private static Consumer<OwnedLedger> witnesses(
+            @Nullable PeerId leaving, @Nullable PeerId joining, boolean isForced) {
+        return ledger -> ledger.read().ifPresent(own -> {
+            List<PeerId> next = Stream.concat(
+                            own.node().history().offices().present().witnesses().stream()
+                                    .filter(witness -> !Objects.equals(witness, leaving)),
+                            Stream.ofNullable(joining))
+                    .toList();
+            ledger.order(new MemberCommand.SetWitnesses(next, List.of(), isForced));
+        });
+    }
+
+    /** The arguments of a decision, and the usual ones for the rest. */
+    private final class Given {
+        private final Map<String, Argument> arguments;
+
+        Given(Decision decision, LegalAction legal) {
+            this.arguments = new TreeMap<>(decision.arguments());
+            legal.parameters()
+                    .forEach(parameter -> arguments.computeIfAbsent(parameter.name(), any -> parameter.usual()));
+        }
+
+        private String word(String name) {
+            return requireNonNull(arguments.get(name), name).asText();
+        }
+
+        PeerId peer(String name) {
+            return node.ledger().peers().stream()
+                    .filter(peer -> node.nameOf(peer).equals(word(name)))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        Hash entry() {
+            History history = node.ledger().read().orElseThrow().node().history();
+            return requireNonNull(knowledge.entries(history).get(word(ENTRY))).id();
+        }
+
+        long number(String name) {
+            return ((Argument.Whole) requireNonNull(arguments.get(name), name)).value();
+        }
+
+        boolean flag(String name) {
+            return arguments.get(name) instanceof Argument.Truth truth && truth.value();
+        }
+    }
+}

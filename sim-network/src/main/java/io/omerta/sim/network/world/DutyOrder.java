@@ -1,0 +1,27 @@
+package io.omerta.sim.network.world;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+
+/** What an owner can order who has changed the node's program. The statements that these name must be known to the node. */
+public sealed interface DutyOrder {
+
+    /** What a witness does by itself from now on, also after a restart. */
+    enum Witnessing implements DutyOrder {
+        /** Its duty: once in each slot, for the winner. */
+        TESTIFY,
+        /** It signs no testimony, and no sign-off. */
+        WITHHOLD,
+        /** It testifies for everything that is not sealed, rivals included. */
+        EQUIVOCATE
+    }
+
+    /** A witness testifies for one statement, whatever it has signed before. */
+    record Testify(Hash statement) implements DutyOrder {}
+
+    /** A steward seals one statement, whether or not it is decided. */
+    record Seal(Hash statement) implements DutyOrder {}
+
+    /** The node signs a payment for the slot of one of its entries, with an id that wins a tie. It never repeats the one that loses. */
+    record DoubleSpend(Hash entry, PeerId payee, long micros) implements DutyOrder {}
+}
