@@ -1,9 +1,11 @@
-"""Reads a run folder; see docs/results.md."""
+"""Reads a summary or a run folder; see docs/results.md."""
 
 import csv
+import difflib
 import gzip
 import importlib
 import json
+import math
 import os
 from functools import cached_property
 from pathlib import Path
@@ -16,6 +18,8 @@ _TEXT_COLUMNS = (
     "unit",
     "scenario",
     "variant",
+    "baseline",
+    "factor",
     "chart",
     "series",
     "x_unit",
@@ -46,21 +50,24 @@ def _frame(rows: list[dict[str, Any]]) -> Any:
     return pandas.DataFrame(rows) if pandas else rows
 
 
-class Result:
-    """A run folder. Tables are data frames if pandas is installed, and otherwise lists of dictionaries."""
+class Trial:
+    """The summary of a run. Tables are data frames if pandas is installed, and otherwise lists of dictionaries."""
 
-    def __init__(self, folder: str | os.PathLike[str]) -> None:
-        self.folder = Path(folder).resolve()
-        self.summary: dict[str, Any] = json.loads((self.folder / "summary.json").read_bytes())
-        self.outcome: Literal["held", "violated", "inconclusive"] = self.summary["outcome"].lower()
+    def __init__(self, summary: dict[str, Any]) -> None:
+        self.summary = summary
+        self.outcome: Literal["held", "violated", "inconclusive"] = summary["outcome"].lower()
 
     def __repr__(self) -> str:
-        return f"<Result {self.outcome}: {self.folder}>"
+        return f"<Trial {self.outcome}: {self.summary['scenario']}>"
 
-    @cached_property
-    def metrics(self) -> Any:
-        """A row per metric and replication, with a column for each swept key."""
-        return self.table("metrics")
+    def mean(self, metric: str) -> float:
+        """The mean of a metric over the replications, or NaN if none observed it. A variant's is `variant/metric`."""
+        means = {row["name"]: row["value"] for row in self.summary["metrics"]}
+        if metric not in means:
+            near = difflib.get_close_matches(metric, means) or sorted(means)
+            hint = f"try one of {near}" if near else "a sweep has them in `points` and `outputs`"
+            raise KeyError(f"the run has no metric {metric!r}; {hint}")
+        return math.nan if means[metric] is None else float(means[metric])
 
     @cached_property
     def estimates(self) -> Any:
@@ -73,10 +80,14 @@ class Result:
         return _frame(self.summary["verdicts"])
 
     @cached_property
+    def differences(self) -> Any:
+        """With `compare`: a row per variant and metric, and per point of a sweep, with the paired difference."""
+        return self._summarised("differences")
+
+    @cached_property
     def warnings(self) -> list[str]:
-        """The warnings of the report, such as a setting without effect."""
-        notes = json.loads((self.folder / "result.json").read_bytes())["result"]["notes"]
-        return [note.removeprefix("Warning: ") for note in notes if note.startswith("Warning: ")]
+        """Its warnings, such as a setting without effect."""
+        return [warning["message"] for warning in self.summary["warnings"]]
 
     @cached_property
     def warnings_by_id(self) -> dict[str, list[str]]:
@@ -87,6 +98,51 @@ class Result:
         for warning in self.summary["warnings"]:
             by_id.setdefault(warning["id"], []).append(warning["message"])
         return by_id
+
+    def _summarised(self, name: str) -> Any:
+        return _frame(self.summary.get("tables", {}).get(name, []))
+
+
+class Result(Trial):
+    """A run folder. A table that the run has no use for, such as `indices` of a grid, is empty."""
+
+    def __init__(self, folder: str | os.PathLike[str]) -> None:
+        self.folder = Path(folder).resolve()
+        super().__init__(json.loads((self.folder / "summary.json").read_bytes()))
+
+    def __repr__(self) -> str:
+        return f"<Result {self.outcome}: {self.folder}>"
+
+    @cached_property
+    def metrics(self) -> Any:
+        """A row per metric and replication, with a column for each swept key."""
+        return self.table("metrics")
+
+    @cached_property
+    def points(self) -> Any:
+        """Of a grid or Latin hypercube: a row per point, variant and leading metric, with its mean and interval."""
+        return self._summarised("points")
+
+    @cached_property
+    def outputs(self) -> Any:
+        """Of a sweep: a row per point, variant and replication, with a column for every metric."""
+        return self.table("outputs")
+
+    @cached_property
+    def indices(self) -> Any:
+        """Of a sweep with a `method`: a row per metric, variant, factor and index."""
+        return self._summarised("indices")
+
+    @cached_property
+    def impossible(self) -> Any:
+        """Of a sweep: the points that were left out, each with the reason."""
+        return self._summarised("impossible")
+
+    @cached_property
+    def warnings(self) -> list[str]:
+        """The warnings of the report, such as a setting without effect."""
+        notes = json.loads((self.folder / "result.json").read_bytes())["result"]["notes"]
+        return [note.removeprefix("Warning: ") for note in notes if note.startswith("Warning: ")]
 
     def table(self, name: str) -> Any:
         """A table by its file name without extensions, such as `series` or `samples-latency`.

@@ -12,42 +12,55 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
- * Runs commands one after another in one JVM. Each input line is a JSON list of arguments. It answers with a line
- * {@code {"exit", "results", "notes"}}, and ends with its input, even during a command.
+ * Runs commands one after another in one JVM, for agents' tools and Python sessions. Each input line is a JSON list of arguments. It
+ * answers with a line {@code {"exit", "results", "notes"}}, and ends with its input, even during a command.
  */
-public final class CommandWorker {
+@Command(name = "worker", description = "Run commands from standard input in one process.", hidden = true)
+public final class CommandWorker implements Callable<Integer> {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int COLUMNS = 80;
 
-    private CommandWorker() {}
+    private final Terminal terminal;
 
-    public static void main(String[] arguments) throws IOException {
-        PrintStream answers = Terminal.ofProcess().out().stream();
+    @Option(
+            names = "--mark",
+            paramLabel = "TEXT",
+            description = "Write notes to standard error as they come, and begin each answer with this text.")
+    private String mark = "";
+
+    CommandWorker(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        PrintStream answers = terminal.out().stream();
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        // A plug-in must neither read requests nor write answers.
+        // A plug-in must not read requests.
         System.setIn(InputStream.nullInputStream());
-        System.setOut(System.err);
+
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> Runtime.getRuntime().halt(CliExit.INTERNAL_ERROR.code()));
         ExecutorService commands = Executors.newSingleThreadExecutor();
-        try {
-            for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-                String[] words = JSON.readValue(line, String[].class);
-                commands.execute(() -> answers.println(run(words)));
-            }
-        } finally {
-            System.exit(0);
+        for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+            String[] words = JSON.readValue(line, String[].class);
+            commands.execute(() -> answers.println(mark + run(words)));
         }
+        return CliExit.HELD.code(); // the program's exit interrupts a command that is under way
     }
 
-    private static JsonNode run(String[] words) {
+    private JsonNode run(String[] words) {
         ByteArrayOutputStream results = new ByteArrayOutputStream();
         ByteArrayOutputStream notes = new ByteArrayOutputStream();
-        int exit = Omerta.run(new Terminal(channel(results), channel(notes), COLUMNS), words);
+        int exit = Omerta.run(
+                new Terminal(channel(results), mark.isEmpty() ? channel(notes) : terminal.err(), COLUMNS), words);
         return JSON.createObjectNode()
                 .put("exit", exit)
                 .put("results", results.toString(StandardCharsets.UTF_8))

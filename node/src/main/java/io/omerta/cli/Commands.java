@@ -86,6 +86,7 @@ final class Commands {
         add("devnet", () -> DevnetCommand.commandLine(terminal));
         add("mcp", () -> new McpCommand(terminal));
         add("doctor", () -> new DoctorCommand(terminal));
+        add("worker", () -> new CommandWorker(terminal));
         add("help", HelpCommand::new);
         add("completion", () -> new CompletionCommand(terminal));
         add("manual", () -> new ManualCommand(terminal));

@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * cancelled call or an internal error. Callers take turns.
  */
 final class WarmProgram implements ScenarioTools.Program, AutoCloseable {
-    /** By its name, since that class imports all commands. */
-    private static final String MAIN = "io.omerta.cli.CommandWorker";
-
     private static final int PATIENCE_SECONDS = 5;
 
     private final Confinement confinement;
@@ -59,7 +56,8 @@ final class WarmProgram implements ScenarioTools.Program, AutoCloseable {
 
     private synchronized Process worker() throws IOException {
         if (worker == null || !worker.isAlive()) {
-            List<String> words = new ArrayList<>(ThisProgram.words(MAIN));
+            List<String> words = new ArrayList<>(ThisProgram.words());
+            words.add("worker");
             words.addAll(1, confinement.options());
             worker = new ProcessBuilder(words)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,11 +26,18 @@ public record BuildInfo(String version, String commit, boolean dirty) {
     private static final String DIRTY_SUFFIX = "-dirty";
     private static final long GIT_TIMEOUT_SECONDS = 5;
 
+    /** A process stays the program that it began as, whatever is committed while it runs commands. */
+    private static final Map<String, BuildInfo> BY_HOME = new ConcurrentHashMap<>();
+
     /**
      * Asks git about the working tree the launcher runs from, because a commit may be newer than the build; without a
      * working tree or git, what was written into the program when it was built.
      */
     public static BuildInfo ofProcess() {
+        return BY_HOME.computeIfAbsent(System.getProperty("omerta.home", ""), BuildInfo::ofHome);
+    }
+
+    private static BuildInfo ofHome(String home) {
         Properties built = new Properties();
         try (InputStream resource = BuildInfo.class.getResourceAsStream("/io/omerta/cli/build.properties")) {
             if (resource != null) {
@@ -37,7 +46,6 @@ public record BuildInfo(String version, String commit, boolean dirty) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String home = System.getProperty("omerta.home", "");
         String description = (home.isEmpty() ? Optional.<String>empty() : describe(Path.of(home)))
                 .orElseGet(() -> built.getProperty("commit", UNKNOWN));
         return of(built.getProperty("version", UNKNOWN), description);

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -16,9 +18,15 @@ import java.util.zip.CRC32;
  * built to.
  */
 public final class ProgramIdentity {
+    private static final Map<BuildInfo, String> KNOWN = new ConcurrentHashMap<>();
+
     private ProgramIdentity() {}
 
     public static String of(BuildInfo build) {
+        return KNOWN.computeIfAbsent(build, ProgramIdentity::find);
+    }
+
+    private static String find(BuildInfo build) {
         return build.isChanged() || !build.commit().matches("[0-9a-f]{40}")
                 ? build.commit() + "+" + Long.toHexString(compiled())
                 : build.commit();

@@ -10,6 +10,8 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.view.RunView;
 import io.omerta.cli.view.Showing;
+import io.omerta.reports.data.SummaryJson;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
@@ -64,6 +66,11 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             description = "Also write a playback page of the first failing replication, or of the first one.")
     private boolean view;
 
+    @Option(
+            names = "--summary-only",
+            description = "Print summary.json and write no folder, for scripts that make many runs.")
+    private boolean summaryOnly;
+
     @Option(names = "--show-config", description = "Print the scenario with all defaults, and exit.")
     private boolean showConfig;
 
@@ -85,6 +92,10 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             terminal.out().stream().print(scenario.resolvedYaml());
             return CliExit.HELD.code();
         }
+        if (summaryOnly && (view || logs().isAny() || studyOptions.isShared())) {
+            throw new InvalidInputException(
+                    "--summary-only writes no folder, which --view, --events, --rentals and shards need; remove one of the two");
+        }
         logs().requireOf(scenario);
         EarlyRefusal.check(scenario);
         if (scenario.sweep() != null) {
@@ -103,7 +114,8 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             return part.code();
         }
         try (Interruption interruption = new Interruption(terminal)) {
-            return run(scenario, interruption.token()).code();
+            return (summaryOnly ? summarise(scenario, interruption.token()) : run(scenario, interruption.token()))
+                    .code();
         }
     }
 
@@ -114,6 +126,16 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
 
     private ReplicationLogs logs() {
         return new ReplicationLogs(events, rentals);
+    }
+
+    private CliExit summarise(Scenario scenario, CancellationToken cancellation) {
+        RunOutcome outcome = run(scenario, studyOptions.build(), cancellation, null);
+        if (outcome.traces().isEmpty()) {
+            return RunOptions.nothing(terminal);
+        }
+        RunResult result = runOptions.warnings().addedTo(outcome.result(), false);
+        terminal.out().stream().print(SummaryJson.text(result));
+        return RunOptions.exit(result);
     }
 
     private CliExit run(Scenario scenario, CancellationToken cancellation) throws Exception {
