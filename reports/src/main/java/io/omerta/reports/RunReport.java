@@ -7,6 +7,7 @@ import io.omerta.reports.chart.ChartDrawing;
 import io.omerta.reports.chart.Fonts;
 import io.omerta.reports.ci.JUnitXml;
 import io.omerta.reports.ci.Sarif;
+import io.omerta.reports.data.DataTableCsv;
 import io.omerta.reports.data.ManifestJson;
 import io.omerta.reports.data.MetricsCsv;
 import io.omerta.reports.data.ResultFile;
@@ -15,6 +16,7 @@ import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.html.ReportPage;
 import io.omerta.reports.text.FileNames;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.DataTable;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +73,9 @@ public final class RunReport {
         write(directory, "summary.json", SummaryJson.text(result));
         if (Files.notExists(directory.resolve(MetricsCsv.NAME))) {
             write(directory, MetricsCsv.NAME, MetricsCsv.text(result));
+        }
+        for (DataTable table : result.dataTables()) {
+            WholeFile.write(directory.resolve(table.name() + ".csv"), stream -> DataTableCsv.write(table, stream));
         }
         write(directory, "junit.xml", JUnitXml.text(result));
         write(directory, "results.sarif", Sarif.text(result));

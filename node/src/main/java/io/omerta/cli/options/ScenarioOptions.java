@@ -6,8 +6,10 @@ import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
+import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.sweep.SweepData;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.text.NearestMatch;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,8 +84,16 @@ public final class ScenarioOptions {
     public Scenario loadWithSweep(boolean pointsOnDemand) {
         LostChanges lost = new LostChanges();
         Scenario scenario = loadAndWarn(pointsOnDemand, lost);
-        if (variant == null && !lost.sentencesOfSweep().isEmpty()) {
+        if (!lost.sentencesOfSweep().isEmpty()) {
             throw new InvalidInputException(String.join("\n", lost.sentencesOfSweep()));
+        }
+        Sweep sweep = scenario.sweep();
+        if (variant != null && sweep != null) {
+            Variant point = sweep.points().getFirst();
+            if (!point.overridden().isEmpty()) {
+                throw new InvalidInputException(
+                        SweepData.overridden(point.overridden().getFirst(), variant));
+            }
         }
         return scenario;
     }
@@ -97,14 +108,19 @@ public final class ScenarioOptions {
     }
 
     /**
-     * Whether a further change would count, which it does not if the chosen variant sets the same.
+     * Whether further changes would count, which they do not if the chosen variant sets the same.
      *
      * @throws InvalidInputException if it is not valid
      */
-    boolean takes(String key, String value) {
+    boolean takes(Map<String, String> further) {
         LostChanges lost = new LostChanges();
-        load(List.of(key + "=" + value), false, lost);
-        return !lost.isLost(key, variant());
+        load(
+                further.entrySet().stream()
+                        .map(change -> change.getKey() + "=" + change.getValue())
+                        .toList(),
+                false,
+                lost);
+        return further.keySet().stream().noneMatch(key -> lost.isLost(key, variant()));
     }
 
     /** Those that were printed when the scenario was loaded. */
@@ -159,13 +175,11 @@ public final class ScenarioOptions {
                 .map(change -> "variants[" + index + "].set." + change)
                 .toList();
         if (own.isEmpty()) {
-            return chosen.alone();
+            return scenario.alone(variant);
         }
         changed.addAll(own);
         return ScenarioLoader.load(file, folder(), changed, pointsOnDemand, new LostChanges())
-                .variants()
-                .get(index)
-                .alone();
+                .alone(variant);
     }
 
     private static List<String> names(Scenario scenario) {

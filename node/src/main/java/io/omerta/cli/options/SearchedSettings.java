@@ -8,6 +8,7 @@ import io.omerta.sim.agents.search.SearchSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** How the settings of a search get into the scenario of the command line. */
@@ -33,7 +34,11 @@ public record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec searc
                     "\"agents.search\"");
         }
         for (SearchSpec.Setting setting : search.settings()) {
-            if (!setting.values().stream().allMatch(value -> scenarioOptions.takes(setting.key(), value))) {
+            int count = setting.values().size();
+            // The second step of a range shows a fraction where a whole number belongs.
+            IntStream checked =
+                    setting.range() && count > 2 ? IntStream.of(0, 1, count - 1) : IntStream.range(0, count);
+            if (!checked.allMatch(choice -> scenarioOptions.takes(setting.changes(choice)))) {
                 throw new InvalidInputException(scenarioOptions.file() + ": the search cannot vary " + setting.key()
                         + ": the variant \"" + scenarioOptions.variant()
                         + "\" overrides it; remove it from the variant or from agents.search.vary");
@@ -45,10 +50,9 @@ public record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec searc
     public Map<String, String> beginning(Scenario scenario) {
         Map<String, String> beginning = new LinkedHashMap<>();
         for (SearchSpec.Setting setting : search.settings()) {
-            String first = setting.values().get(0);
-            Scenario changed = scenarioOptions.load(List.of(setting.key() + "=" + first));
+            Scenario changed = scenarioOptions.load(JointChanges.of(setting.changes(0), Map.of()));
             if (!changed.resolvedYaml().equals(scenario.resolvedYaml())) {
-                beginning.put(setting.key(), first);
+                beginning.putAll(setting.changes(0));
             }
         }
         return beginning;
@@ -56,10 +60,7 @@ public record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec searc
 
     /** The arguments of --set that make a point; a setting that is not among the changes has its first value. */
     public List<String> overrides(Map<String, String> changes) {
-        Map<String, String> firsts = new LinkedHashMap<>();
-        search.settings()
-                .forEach(setting -> firsts.put(setting.key(), setting.values().get(0)));
-        List<String> all = JointChanges.of(changes, firsts);
+        List<String> all = JointChanges.of(changes, search.firsts());
         try {
             if (all.size() > changes.size()) {
                 scenarioOptions.load(all);

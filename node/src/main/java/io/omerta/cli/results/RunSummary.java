@@ -16,7 +16,7 @@ import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.verdict.FigureChecks;
 import io.omerta.scenarios.sweep.PointFolders;
-import io.omerta.scenarios.sweep.SweepReport;
+import io.omerta.scenarios.sweep.SweepData;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -122,7 +122,7 @@ public final class RunSummary {
             if (tables.size() > 1 || !table.id().equals(ReportPage.VARIANTS_TABLE)) {
                 terminal.out().println("  " + table.title());
             }
-            if (table.id().equals(SweepReport.TABLE)) {
+            if (SweepData.hasPoints(table)) {
                 points(table);
             } else {
                 TextTable.of(withoutLinks(table, Integer.MAX_VALUE))

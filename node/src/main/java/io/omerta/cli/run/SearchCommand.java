@@ -21,6 +21,7 @@ import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.scenarios.search.Calibration;
 import io.omerta.scenarios.search.ObjectiveValues;
 import io.omerta.scenarios.search.OtherViolations;
 import io.omerta.scenarios.search.ScenarioSearch;
@@ -39,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "search",
         description =
-                "Optimise the settings of a scenario. Searches as \"agents.search\" specifies, then runs the best settings.",
+                "Optimise or calibrate the settings of a scenario. Searches as \"agents.search\" specifies, then runs the best settings.",
         sortOptions = false)
 public final class SearchCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -99,6 +101,7 @@ public final class SearchCommand implements Callable<Integer> {
         SearchSpec search = settings.search();
         ObjectiveValues values = new ObjectiveValues(search);
         SearchTries tries = new SearchTries(search);
+        Calibration calibration = new Calibration(search);
         Map<String, String> beginning = settings.beginning(scenario);
         try (ProgressLine progress = new ProgressLine(terminal)) {
             Runs runs = new Runs(progress, cancellation, values);
@@ -117,6 +120,7 @@ public final class SearchCommand implements Callable<Integer> {
                 }
                 List<Double> metrics = values.add(result);
                 tries.add(changes, seed, result, metrics);
+                calibration.add(changes, result);
                 return metrics;
             });
             if (departures == null) {
@@ -134,7 +138,7 @@ public final class SearchCommand implements Callable<Integer> {
                     scenario.seed(),
                     scenario.replications(),
                     changes -> runs.attempt(settings.overrides(changes), "on new seeds: "));
-            return show(settings, found, again, tries, runs);
+            return show(settings, found, again, tries, calibration, runs);
         }
     }
 
@@ -223,7 +227,12 @@ public final class SearchCommand implements Callable<Integer> {
 
     /** The scenario with what was found: a run like any other, with the way to it. */
     private CliExit show(
-            SearchedSettings settings, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
+            SearchedSettings settings,
+            Found found,
+            @Nullable SecondLook again,
+            SearchTries tries,
+            Calibration calibration,
+            Runs runs)
             throws IOException {
         List<String> changes = settings.overrides(found.best().changes());
         Scenario best = scenarioOptions.load(changes);
@@ -239,8 +248,12 @@ public final class SearchCommand implements Callable<Integer> {
                     settings.search(),
                     found,
                     again,
-                    runs.violations.verdicts(outcome.result()),
-                    runs.warnings(outcome.result())));
+                    Stream.concat(
+                                    runs.violations.verdicts(outcome.result()).stream(),
+                                    calibration.verdicts(again).stream())
+                            .toList(),
+                    runs.warnings(outcome.result()),
+                    calibration.tables(found)));
             Path finished = directory.finish(
                     whole,
                     scenarioOptions.file().toString(),

@@ -8,10 +8,10 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.RunReport;
+import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.KnownReplications;
@@ -22,9 +22,7 @@ import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.run.folder.TraceHash;
-import io.omerta.scenarios.shard.FoundParts;
-import io.omerta.scenarios.shard.Shard;
-import io.omerta.scenarios.shard.ShardRun;
+import io.omerta.scenarios.shard.ReplicationStore;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.scenarios.sweep.DesignPlan;
 import io.omerta.scenarios.sweep.DesignRun;
@@ -36,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -46,7 +45,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** Runs a scenario at every point of its sweep. */
-@Command(name = "sweep", description = "Run a parameter sweep. Finished points are not repeated.", sortOptions = false)
+@Command(
+        name = "sweep",
+        description = "Run a parameter sweep. Finished replications are not repeated.",
+        sortOptions = false)
 public final class SweepCommand implements Callable<Integer>, SharedCommand {
     private final Terminal terminal;
 
@@ -97,7 +99,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 scenario.name() + "-sweep",
                 scenarioOptions.file().toString(),
                 scenario,
-                sweep.sensitivity() == null ? StudyPlan.ofPoints(sweep.points()) : new DesignPlan(scenario, sweep));
+                sweep.hasFolders() ? StudyPlan.ofPoints(sweep.points()) : new DesignPlan(scenario, sweep));
     }
 
     private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
@@ -106,13 +108,13 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         RunDirectory directory =
                 RunDirectory.prepareSweep(runOptions.out(), scenario, program).pictures(runOptions.pictures());
         try {
-            if (sweep.sensitivity() != null) {
-                return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
+            if (!sweep.hasFolders()) {
+                return explore(new DesignPlan(scenario, sweep), directory, build, cancellation);
             }
             SortedMap<Integer, RunResult> points = new TreeMap<>();
             SortedMap<Integer, Path> folders = new TreeMap<>();
 
-            Totals totals = runPoints(sweep, build, cancellation, (point, number) -> {
+            Totals totals = runPoints(sweep, directory, build, cancellation, (point, number) -> {
                 points.put(number, point.result());
                 folders.put(number, point.folder());
             });
@@ -121,8 +123,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             }
             RunResult result = runOptions.withWarnings(SweepReport.of(
                     scenario, sweep, points, folders, manifest(scenario, List.copyOf(points.values()), totals)));
-            List<RunFiles> files =
-                    new ArrayList<>(SweepReport.data(scenario, sweep, points).files());
+            List<RunFiles> files = new ArrayList<>(SweepReport.files(scenario, sweep, points));
             files.add(PointTables.of(sweep, folders));
             return runOptions.finish(terminal, result, directory.finish(result, files));
         } finally {
@@ -131,38 +132,46 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
     }
 
     /** Runs a design that tells which settings matter; its points have no reports of their own. */
-    private CliExit explore(
-            Scenario scenario,
-            Sweep sweep,
-            Sensitivity sensitivity,
-            RunDirectory directory,
-            BuildInfo build,
-            CancellationToken cancellation)
+    private CliExit explore(DesignPlan plan, RunDirectory directory, BuildInfo build, CancellationToken cancellation)
             throws IOException {
-        DesignRun run;
-        try (ProgressLine progress = new ProgressLine(terminal)) {
-            RunContext context = runOptions.context(
-                    scenarioOptions.commandLine(arguments()),
-                    build,
-                    progress,
-                    told -> told,
-                    cancellation,
-                    variant -> ScenarioReplication.UNWATCHED);
-            long startedMillis = context.clock().millis();
-            KnownReplications found = studyOptions.isShared()
-                    ? studyOptions.known()
-                    : all(study(scenario, sweep), directory.lasting(".part"), context);
-            run = DesignRun.of(scenario, sweep, sensitivity, found, startedMillis, context);
+        String program = ProgramIdentity.of(build);
+        try (ReplicationStore store = studyOptions.isShared()
+                ? null
+                : plan.isReusable()
+                        ? ReplicationStore.in(directory.parent(), program)
+                        : ReplicationStore.at(directory.draft().resolve(".replications"), program)) {
+            DesignRun run;
+            try (ProgressLine progress = new ProgressLine(terminal)) {
+                RunContext context = runOptions.context(
+                        scenarioOptions.commandLine(arguments()),
+                        build,
+                        progress,
+                        told -> told,
+                        cancellation,
+                        variant -> ScenarioReplication.UNWATCHED);
+                long startedMillis = context.clock().millis();
+                KnownReplications found = store == null
+                        ? studyOptions.known()
+                        : plan.run(store, context, count -> tellReused(count, progress));
+                run = DesignRun.of(
+                        plan.scenario(),
+                        plan.sweep(),
+                        Objects.requireNonNull(plan.sweep().sensitivity()),
+                        found,
+                        startedMillis,
+                        context);
+            }
+            RunResult result = runOptions.withWarnings(run.result());
+            return runOptions.finish(terminal, result, directory.finish(result, run.files()));
         }
-        RunResult result = runOptions.withWarnings(run.result());
-        return runOptions.finish(
-                terminal, result, directory.finish(result, run.data().files()));
     }
 
-    /** Runs what is missing of a design in one piece. */
-    private KnownReplications all(SharedStudy study, Path file, RunContext context) {
-        ShardRun.run(study.plan(), Shard.WHOLE, StudyOptions.header(study, Shard.WHOLE, arguments()), file, context);
-        return FoundParts.ofPart(file);
+    private void tellReused(int replications, ProgressLine progress) {
+        if (replications > 0) {
+            progress.println(
+                    NumberText.count(replications) + (replications == 1 ? " replication was" : " replications were")
+                            + " not run again: " + runOptions.out() + " holds their results from this build");
+        }
     }
 
     private record Point(RunResult result, Path folder) {
@@ -176,13 +185,20 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
      * @param points takes the points of both kinds, with their numbers
      * @return with the seconds of both kinds
      */
-    private Totals runPoints(Sweep sweep, BuildInfo build, CancellationToken cancellation, ObjIntConsumer<Point> points)
+    private Totals runPoints(
+            Sweep sweep,
+            RunDirectory directory,
+            BuildInfo build,
+            CancellationToken cancellation,
+            ObjIntConsumer<Point> points)
             throws IOException {
         String program = ProgramIdentity.of(build);
         List<Integer> numbers = new ArrayList<>();
         List<SeriesInFolders.Item> missing = new ArrayList<>();
         double seconds = 0;
-        try (ProgressLine progress = new ProgressLine(terminal)) {
+        try (ProgressLine progress = new ProgressLine(terminal);
+                ReplicationStore store =
+                        studyOptions.isShared() ? null : ReplicationStore.in(directory.parent(), program)) {
             for (int number = 0; number < sweep.points().size(); number++) {
                 Variant point = sweep.points().get(number);
                 String place = (number + 1) + "/" + sweep.points().size() + " " + point.name();
@@ -204,12 +220,14 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 progress.println(known + " of " + sweep.points().size() + " points were not run again: "
                         + runOptions.out() + " holds their results from this build");
             }
-            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, false)
+            Totals now = new SeriesInFolders(
+                            runOptions, store == null ? studyOptions.known() : store, build, progress, false)
                     .run(
                             missing,
                             cancellation,
                             (outcome, folder) -> new Point(outcome.result(), folder),
                             (point, place) -> points.accept(point, numbers.get(place)));
+            tellReused(store == null ? 0 : store.reused(), progress);
             return new Totals(seconds + now.seconds(), now.leftOut());
         }
     }

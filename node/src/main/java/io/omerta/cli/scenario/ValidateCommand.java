@@ -8,6 +8,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.execute.HeapEstimate;
 import io.omerta.scenarios.run.warning.UnusedSettings;
+import io.omerta.scenarios.sweep.SweepData;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,10 @@ public final class ValidateCommand implements Callable<Integer> {
             scenario.notes().facts().forEach((label, text) -> terminal.out().println("  " + label + ": " + text));
 
             HeapEstimate.shortage(scenario).ifPresent(why -> terminal.out().println("  Warning: " + why));
+            if (scenario.sweep() != null) {
+                SweepData.warnings(scenario.sweep())
+                        .forEach(warning -> terminal.out().println("  " + warning.note()));
+            }
             UnusedSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
         }
         return CliExit.HELD.code();

@@ -18,7 +18,9 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.DataTable;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.record.Table;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +77,7 @@ public final class JsonFormat {
                 .addMixIn(Chart.Boxes.class, Partials.class)
                 .addMixIn(Chart.HeatMap.class, Partials.class)
                 .addMixIn(Highlights.class, Losses.class)
+                .addMixIn(Table.class, Data.class)
                 .addModule(SeedText.module())
                 .addHandler(SeedText.skipping())
                 .build();
@@ -119,6 +122,12 @@ public final class JsonFormat {
     private interface Losses {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> losses();
+    }
+
+    /** Most tables have none. */
+    private interface Data {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<DataTable> data();
     }
 
     /** Most charts have none. */

@@ -25,6 +25,7 @@ public final class ResultFile {
     private static final String UNFINISHED = "unfinished";
     private static final String PARTIAL = "partial";
     private static final String LOSSES = "losses";
+    private static final String DATA = "data";
     private static final String KIND = "kind";
     private static final String WARNINGS = "identified_warnings";
 
@@ -46,7 +47,7 @@ public final class ResultFile {
         return FORMAT.read(file, ResultFile::complete).result();
     }
 
-    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. Empty lists of partial values and of losses are omitted. */
+    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. Empty lists of partial values, of losses and of a table's data are omitted. */
     private static void complete(JsonNode file) {
         if (!(file.get("result") instanceof ObjectNode result)) {
             return;
@@ -70,6 +71,11 @@ public final class ResultFile {
                 if (part instanceof ObjectNode fields && !fields.has(PARTIAL)) {
                     fields.putArray(PARTIAL);
                 }
+            }
+        }
+        for (JsonNode table : result.path("tables")) {
+            if (table instanceof ObjectNode fields && !fields.has(DATA)) {
+                fields.putArray(DATA);
             }
         }
         if (!result.has(WARNINGS)) {

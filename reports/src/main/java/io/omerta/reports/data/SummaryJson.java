@@ -1,12 +1,20 @@
 package io.omerta.reports.data;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.sim.record.DataTable;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.record.Warning;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +40,8 @@ public final class SummaryJson {
             String replayCommand,
             List<Verdict> verdicts,
             List<Warning> warnings,
-            List<MetricSummary> metrics) {}
+            List<MetricSummary> metrics,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<ObjectNode>> tables) {}
 
     private record MetricSummary(
             String name,
@@ -63,7 +72,34 @@ public final class SummaryJson {
                 manifest.replayCommand(),
                 result.verdicts(),
                 result.identifiedWarnings(),
-                result.metrics().stream().map(SummaryJson::summary).toList()));
+                result.metrics().stream().map(SummaryJson::summary).toList(),
+                tables(result)));
+    }
+
+    private static Map<String, List<ObjectNode>> tables(RunResult result) {
+        Map<String, List<ObjectNode>> tables = new LinkedHashMap<>();
+        for (DataTable table : result.dataTables()) {
+            tables.put(
+                    table.name(),
+                    table.rows().stream().map(cells -> row(table, cells)).toList());
+        }
+        return tables;
+    }
+
+    private static ObjectNode row(DataTable table, List<String> cells) {
+        ObjectNode row = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < cells.size(); i++) {
+            String column = table.columns().get(i);
+            String cell = cells.get(i);
+            if (cell.isEmpty()) {
+                row.putNull(column);
+            } else if (table.numeric().contains(column)) {
+                row.set(column, DecimalNode.valueOf(new BigDecimal(cell)));
+            } else {
+                row.put(column, cell);
+            }
+        }
+        return row;
     }
 
     private static MetricSummary summary(Metric metric) {

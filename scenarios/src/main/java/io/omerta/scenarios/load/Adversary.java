@@ -60,7 +60,7 @@ public record Adversary(
     private World world(Scenario scenario, List<Integer> choices) {
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < vary.size(); i++) {
-            values.putAll(DrawnScenarios.values(vary.get(i), choices.get(i)));
+            values.putAll(vary.get(i).changes(choices.get(i)));
         }
         String label = values.entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
         ScenarioDraft draft = ScenarioDraft.of(scenario).without(KEY + ".vary").with(values);

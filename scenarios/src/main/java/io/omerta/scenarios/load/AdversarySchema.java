@@ -1,6 +1,8 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.load.schema.Setting;
+import io.omerta.scenarios.load.schema.SettingSchema;
+import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.sim.network.fault.FaultKinds;
 import io.omerta.sim.network.fault.NodeList;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -67,9 +69,9 @@ final class AdversarySchema {
             new ListSchema<>("properties", TextSchema.free("the id of a property", "no-pause"), 0, 100),
             "[]",
             "Properties whose violation does not count.");
-    private static final Key<List<Sweep.Axis>> VARY = Key.withDefault(
+    private static final Key<List<Setting>> VARY = Key.withDefault(
             "vary",
-            new ListSchema<>("settings", SweepSchema.AXIS, 0, 100),
+            new ListSchema<>("settings", SettingSchema.AXIS, 0, 100),
             "[]",
             "Settings from which \"omerta redteam --worlds\" draws its worlds, and that \"omerta hunt\" varies.");
 
@@ -90,9 +92,9 @@ final class AdversarySchema {
                             fields.find(MAX_FAULTS),
                             fields.find(HEAL_BY),
                             fields.get(EXCEPT),
-                            fields.get(VARY),
+                            fields.get(VARY).stream().map(Setting::axis).toList(),
                             Objects.requireNonNullElse(fields.find(SERVED), SERVED_SHARE)))
-            .checking(fields -> SweepSchema.checkEachOnce(fields, VARY))
+            .checking(fields -> SettingSchema.checkEachOnce(fields, fields.find(VARY)))
             .checking(AdversarySchema::checkKinds);
 
     static final Key<Adversary> KEY = Key.optional(
@@ -121,6 +123,12 @@ final class AdversarySchema {
         Adversary adversary = scenario.find(KEY);
         return adversary == null
                 ? List.of()
-                : new SwarmSchema.Draft(List.of(), adversary.vary(), scenario.span(KEY)).alone();
+                : new SwarmSchema.Draft(
+                                List.of(),
+                                adversary.vary().stream()
+                                        .map(axis -> new Setting(Factor.of(axis), scenario.span(KEY)))
+                                        .toList(),
+                                scenario.span(KEY))
+                        .alone();
     }
 }

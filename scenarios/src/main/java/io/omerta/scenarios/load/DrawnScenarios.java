@@ -65,14 +65,7 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     /** What is drawn for each setting, and for those that change together with it. */
     private Map<String, String> values(long seed) {
         Map<String, String> values = new LinkedHashMap<>();
-        vary.forEach(axis -> values.putAll(values(axis, choice(seed, axis))));
-        return values;
-    }
-
-    static Map<String, String> values(Sweep.Axis axis, int choice) {
-        Map<String, String> values = new LinkedHashMap<>();
-        values.put(axis.key(), axis.values().get(choice));
-        axis.companions().forEach((key, others) -> values.put(key, others.get(choice)));
+        vary.forEach(axis -> values.putAll(axis.changes(choice(seed, axis))));
         return values;
     }
 
@@ -82,7 +75,7 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     }
 
     private static boolean changes(Sweep.Axis axis, String key) {
-        return SweepSchema.keys(List.of(axis)).stream().anyMatch(own -> DottedKeys.overlap(own, key));
+        return axis.keys().stream().anyMatch(own -> DottedKeys.overlap(own, key));
     }
 
     @Override
@@ -91,7 +84,7 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
         for (Sweep.Axis axis : vary) {
             boolean isWanted = changes(axis, key);
             for (int i = 0; isWanted && i < axis.values().size() && options.size() < MOST_TRIED; i++) {
-                Scenario option = whole.with(values(axis, i)).load();
+                Scenario option = whole.with(axis.changes(i)).load();
                 if (option != null) {
                     options.put(axis.key() + ": " + axis.values().get(i), option);
                 }
@@ -171,8 +164,10 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     private Stream<Choice> everyChoice() {
         return Stream.concat(
                 vary.stream().map(axis -> new Choice(axis.values().size(), seed -> choice(seed, axis))),
-                omit.stream().distinct().flatMap(list -> IntStream.range(0, whole.length(list))
-                        .mapToObj(element -> new Choice(2, seed -> isIn(seed, list, element) ? 1 : 0))));
+                omit.stream()
+                        .distinct()
+                        .flatMap(list -> IntStream.range(0, whole.length(list))
+                                .mapToObj(element -> new Choice(2, seed -> isIn(seed, list, element) ? 1 : 0))));
     }
 
     @Override

@@ -6,11 +6,9 @@ import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.model.PointsOnDemand;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.model.ScenarioFolder;
-import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.schema.Extensions;
@@ -27,15 +25,17 @@ import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,7 @@ public final class ScenarioLoader {
     /**
      * Reads a scenario file of which perhaps not every point is needed.
      *
-     * @param pointsOnDemand whether the points of a design, of which there are thousands, are read when they are asked for; of
+     * @param pointsOnDemand whether the points of Sobol's method, of which there are thousands, are read when they are asked for; of
      *     them, only those with all factors lowest and highest are checked at once
      * @throws InvalidInputException with every problem of the file, in order of position
      */
@@ -161,8 +161,9 @@ public final class ScenarioLoader {
         changedValues.ofScenario(tree, fields.reading().notes());
         List<Variant> variants = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : ScenarioSchema.variants(fields)) {
-            Variant variant =
-                    variant(draft, "variant " + draft.name(), tree, changed -> lost.inVariant(draft.name(), changed));
+            Problems found = new Problems();
+            Variant variant = variant(draft, List.of(), tree, changed -> lost.inVariant(draft.name(), changed), found);
+            SweepPoints.blame(draft, false, found, problems);
             if (variant != null) {
                 variants.add(variant);
                 if (ScenarioSchema.compares(fields) && variant.scenario().seed() != ScenarioSchema.seed(fields)) {
@@ -175,12 +176,12 @@ public final class ScenarioLoader {
                 }
             }
         }
-        Sweep sweep = sweep(fields, tree);
+        Sweep sweep = problems.count() > 0 ? null : sweep(fields, tree);
         SwarmSchema.Draft swarm = ScenarioSchema.swarm(fields);
         if (swarm != null) {
-            points(swarm.alone(), Place.of(ScenarioSchema.SWARM_KEY).removed(tree), drawn -> {});
+            check(swarm.alone(), Place.of(ScenarioSchema.SWARM_KEY).removed(tree));
         }
-        points(AdversarySchema.options(fields), tree, drawn -> {});
+        check(AdversarySchema.options(fields), tree);
         Refusal.ofAny(problems);
         Plugins.warnOfUnused(Objects.requireNonNullElse(fields.find(ScenarioSchema.PLUGINS), List.of()), notes);
         return ScenarioSchema.assemble(
@@ -222,49 +223,40 @@ public final class ScenarioLoader {
         }
     }
 
-    /** The sweep with its points, up to the first that has a problem; null if there is none. */
+    /** Null if there is none. */
     private @Nullable Sweep sweep(Fields fields, YamlNode tree) {
         SweepSchema.Draft draft = ScenarioSchema.sweep(fields);
         if (draft == null) {
             return null;
         }
-        SensitivitySchema.Draft asked = draft.sensitivity();
-        if (asked == null) {
-            return new Sweep(draft.axes(), null, draft.metrics(), points(draft.points(), tree, lost::inPoint));
+        SweepPoints points = new SweepPoints(draft, ScenarioSchema.seed(fields));
+        SweepPoints.Reader reader = (point, found) -> point(point, tree, found);
+        if (!pointsOnDemand || !points.needsEveryPoint()) {
+            return points.read(reader, problems);
         }
-        Sensitivity sensitivity = asked.sensitivity(ScenarioSchema.seed(fields));
-        List<ScenarioSchema.VariantDraft> drafts = asked.points(sensitivity.points(), draft.span());
-        if (!pointsOnDemand) {
-            return new Sweep(List.of(), sensitivity, draft.metrics(), points(drafts, tree, lost::inPoint));
-        }
-        points(asked.points(sensitivity.corners(), draft.span()), tree, lost::inPoint);
         List<InputFile> own = List.copyOf(inputs);
-        return new Sweep(
-                List.of(),
-                sensitivity,
-                draft.metrics(),
-                new PointsOnDemand(
-                        drafts.size(), point -> new ScenarioLoader(folder, true).point(drafts.get(point), tree, own)));
+        return points.onDemand(reader, point -> new ScenarioLoader(folder, true).later(point, tree, own), problems);
     }
 
-    private Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
+    private Variant later(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
         inputs.addAll(before);
         extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
-        Variant point = variant(draft, "sweep", tree, lost::inPoint);
+        Problems found = new Problems();
+        Variant point = point(draft, tree, found);
+        SweepPoints.blame(draft, false, found, problems);
         Refusal.ofAny(problems);
         return Objects.requireNonNull(point);
     }
 
-    private List<Variant> points(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree, Consumer<YamlNode> shown) {
-        List<Variant> points = new ArrayList<>();
+    /** Reads the scenario with each of some changes alone, up to the first that has a problem. */
+    private void check(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree) {
         for (ScenarioSchema.VariantDraft draft : drafts) {
-            Variant point = variant(draft, "sweep", tree, shown);
-            if (point == null) {
-                break; // one problem stands for those that its neighbours would have
+            Problems found = new Problems();
+            if (changed(draft, tree, drawn -> {}, found) == null) {
+                SweepPoints.blame(draft, true, found, problems);
+                return; // one problem stands for those that its neighbours would have
             }
-            points.add(point);
         }
-        return points;
     }
 
     private SchemaNode.@Nullable Bound<Fields> readTree(YamlNode tree, Problems found) {
@@ -296,18 +288,19 @@ public final class ScenarioLoader {
         return entry == null ? Span.whole(tree.span().source()) : entry.value().span();
     }
 
+    /** The scenario after some changes, without its sweep: else every point would read the values of all. */
+    private record Changed(
+            List<Change> changes, YamlNode tree, SchemaNode.Bound<Fields> bound, Extensions extensions) {}
+
     /**
-     * @param by what the report calls it
-     * @param shown the tree with the changes of the variant
+     * Null after a problem.
+     *
+     * @param shown the tree with the changes
      */
-    private @Nullable Variant variant(
-            ScenarioSchema.VariantDraft draft, String by, YamlNode tree, Consumer<YamlNode> shown) {
-        Problems found = new Problems();
-        Map<String, String> changes = new LinkedHashMap<>();
-        Set<Span> own = new HashSet<>();
+    private @Nullable Changed changed(
+            ScenarioSchema.VariantDraft draft, YamlNode tree, Consumer<YamlNode> shown, Problems found) {
         List<Change> all = new ArrayList<>();
         for (YamlNode.Entry entry : draft.changes().entries()) {
-            collectSpans(entry, own);
             Change change = Change.ofEntry(entry, found);
             if (change == null) {
                 continue;
@@ -321,68 +314,105 @@ public final class ScenarioLoader {
         YamlNode changed = tree;
         for (Change change : Change.outerFirst(all)) {
             changed = Synonyms.apply(change, changed, found);
-            changes.put(change.key(), change.yaml());
         }
         shown.accept(changed);
-        own.remove(draft.span()); // a point of a sweep stands nowhere of its own: its name has to tell which it is
-        YamlNode alone =
-                Place.of(ScenarioSchema.SWEEP_KEY).removed(changed); // else every point reads the values of all
+        YamlNode alone = Place.of(ScenarioSchema.SWEEP_KEY).removed(changed);
         Extensions common = extensions;
         if (all.stream().anyMatch(change -> change.root().equals(ScenarioSchema.PLUGINS.name()))) {
             extensions = Plugins.of(alone, new FilesBeside(folder, inputs), found);
         }
         SchemaNode.Bound<Fields> bound = found.count() == 0 ? readTree(alone, found) : null;
+        Extensions own = extensions;
         extensions = common;
         if (bound != null) {
             refuseDrawn(all, bound.value(), found);
         }
-        for (Problem problem : found.inOrder()) {
-            problems.add(own.contains(problem.span()) ? problem : elsewhere(problem, draft));
-        }
-        if (bound == null || found.count() > 0) {
+        return bound == null || found.count() > 0 ? null : new Changed(all, alone, bound, own);
+    }
+
+    /**
+     * Null after a problem.
+     *
+     * @param ofPoint the changes of the sweep that the tree has already
+     * @param shown the tree with the changes of the variant
+     */
+    private @Nullable Variant variant(
+            ScenarioSchema.VariantDraft draft,
+            List<Change> ofPoint,
+            YamlNode tree,
+            Consumer<YamlNode> shown,
+            Problems found) {
+        Changed changed = changed(draft, tree, shown, found);
+        if (changed == null) {
             return null;
         }
-        Fields fields = bound.value();
+        Map<Boolean, List<Change>> stands =
+                ofPoint.stream().collect(Collectors.partitioningBy(change -> change.standsIn(changed.tree())));
         if (changedValues != null) {
-            changedValues.ofVariant(by, all, changed, fields.reading().notes());
+            InputNotes own = changed.bound().value().reading().notes();
+            changedValues.ofVariant("variant " + draft.name(), changed.changes(), changed.tree(), own);
+            changedValues.of(ScenarioSchema.SWEEP_KEY, stands.getOrDefault(true, List.of()), own);
         }
-        Map<String, Resolved> resolved = new LinkedHashMap<>(((Resolved.Fields) bound.resolved()).fields());
-        resolved.remove("variants");
-        resolved.remove("compare");
+        return assemble(draft.name(), changed, List.of(), stands.getOrDefault(false, List.of()));
+    }
+
+    /** A point is the whole scenario with other values, as --set would give them: its variants come on top. Null after a problem. */
+    private @Nullable Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, Problems found) {
+        Changed changed = changed(draft, tree, lost::inPoint, found);
+        if (changed == null) {
+            return null;
+        }
+        Fields fields = changed.bound().value();
+        if (changedValues != null) {
+            changedValues.ofVariant(
+                    ScenarioSchema.SWEEP_KEY,
+                    changed.changes(),
+                    changed.tree(),
+                    fields.reading().notes());
+        }
+        Extensions common = extensions;
+        extensions = changed.extensions();
+        List<Variant> variants = new ArrayList<>();
+        for (ScenarioSchema.VariantDraft each : ScenarioSchema.variants(fields)) {
+            Problems own = new Problems();
+            Optional.ofNullable(variant(each, changed.changes(), changed.tree(), any -> {}, own))
+                    .ifPresent(variants::add);
+            own.inOrder()
+                    .forEach(problem -> found.add(new Problem(
+                            problem.span(),
+                            "in variant \"" + each.name() + "\": " + problem.message(),
+                            problem.hint())));
+        }
+        extensions = common;
+        return found.count() > 0 ? null : assemble(draft.name(), changed, variants, List.of());
+    }
+
+    /** @param overridden changes of a sweep that it takes away */
+    private Variant assemble(String name, Changed changed, List<Variant> variants, List<Change> overridden) {
+        Map<String, String> changes = new LinkedHashMap<>();
+        Change.outerFirst(changed.changes()).forEach(change -> changes.put(change.key(), change.yaml()));
+        Map<String, Resolved> resolved =
+                new LinkedHashMap<>(((Resolved.Fields) changed.bound().resolved()).fields());
+        if (variants.isEmpty()) {
+            resolved.remove("variants");
+            resolved.remove("compare");
+        }
         return new Variant(
-                draft.name(),
+                name,
                 changes,
                 ScenarioSchema.assemble(
-                        fields,
-                        draft.name(),
-                        List.of(),
+                        changed.bound().value(),
+                        variants.isEmpty() ? name : null,
+                        variants,
                         null,
                         new Resolved.Fields(resolved).print(),
                         folder,
                         List.copyOf(inputs)),
-                lost.lost(changed));
-    }
-
-    /** A problem that a variant causes in what it did not write is shown where the variant is. */
-    private static Problem elsewhere(Problem problem, ScenarioSchema.VariantDraft draft) {
-        Span span = problem.span();
-        String place = span.line() > 0 ? " (line " + span.line() + ")" : "";
-        return new Problem(
-                draft.span(), "in variant \"" + draft.name() + "\": " + problem.message() + place, problem.hint());
-    }
-
-    private static void collectSpans(YamlNode.Entry entry, Set<Span> spans) {
-        spans.add(entry.keySpan());
-        collectSpans(entry.value(), spans);
-    }
-
-    private static void collectSpans(YamlNode node, Set<Span> spans) {
-        spans.add(node.span());
-        if (node instanceof YamlNode.Sequence sequence) {
-            sequence.items().forEach(item -> collectSpans(item, spans));
-        } else if (node instanceof YamlNode.Mapping mapping) {
-            mapping.entries().forEach(entry -> collectSpans(entry, spans));
-        }
+                Stream.concat(
+                                lost.lost(changed.tree()).stream(),
+                                overridden.stream().map(Change::key))
+                        .distinct()
+                        .toList());
     }
 
     private static YamlNode withName(YamlNode root, String name) {

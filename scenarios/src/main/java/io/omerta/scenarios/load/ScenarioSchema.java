@@ -275,9 +275,6 @@ public final class ScenarioSchema {
 
     private static void checkVariants(Fields fields) {
         List<VariantDraft> variants = fields.find(VARIANTS);
-        if (fields.find(SWEEP) != null && variants != null && !variants.isEmpty()) {
-            fields.problem(SWEEP, "\"sweep\" cannot be combined with variants", "remove one of the two");
-        }
         if (fields.find(AS_VARIANT) != null && variants != null && !variants.isEmpty()) {
             fields.problem(AS_VARIANT, "one variant cannot have variants", "remove one of the two");
         }

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.schema.Setting;
+import io.omerta.scenarios.load.schema.SettingSchema;
 import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.schema.Key;
@@ -15,9 +17,13 @@ import java.util.List;
 /** Declares swarms. */
 final class SwarmSchema {
     /** A swarm as declared. */
-    record Draft(List<String> omit, List<Sweep.Axis> vary, Span span) {
+    record Draft(List<String> omit, List<Setting> settings, Span span) {
+        List<Sweep.Axis> vary() {
+            return settings.stream().map(Setting::axis).toList();
+        }
+
         DrawnScenarios of(String text, ScenarioFolder folder) {
-            return new DrawnScenarios(ScenarioDraft.of(text, folder).without(ScenarioSchema.SWARM_KEY), omit, vary);
+            return new DrawnScenarios(ScenarioDraft.of(text, folder).without(ScenarioSchema.SWARM_KEY), omit, vary());
         }
 
         /** The scenario with each option alone, to see that it is one. */
@@ -28,7 +34,7 @@ final class SwarmSchema {
                 all.add(new ScenarioSchema.VariantDraft(
                         "without " + list, span, new YamlNode.Mapping(span, List.of(nothing))));
             }
-            vary.forEach(axis -> all.addAll(new SweepSchema.Draft(List.of(axis), null, List.of(), span).points()));
+            settings.forEach(axis -> all.addAll(SweepPoints.grid(List.of(axis), span)));
             return all;
         }
     }
@@ -38,9 +44,9 @@ final class SwarmSchema {
             new ListSchema<>("dotted keys of lists", TextSchema.free("a dotted key", "faults"), 0, 100),
             "[]",
             "Lists whose elements, such as faults, are each omitted from half of the replications.");
-    private static final Key<List<Sweep.Axis>> VARY = Key.withDefault(
+    private static final Key<List<Setting>> VARY = Key.withDefault(
             "vary",
-            new ListSchema<>("settings", SweepSchema.AXIS, 0, 100),
+            new ListSchema<>("settings", SettingSchema.AXIS, 0, 100),
             "[]",
             "Settings for which each replication draws one value.");
 
@@ -48,7 +54,7 @@ final class SwarmSchema {
                     "a swarm",
                     List.of(OMIT, VARY),
                     fields -> new Draft(fields.get(OMIT), fields.get(VARY), fields.span()))
-            .checking(fields -> SweepSchema.checkEachOnce(fields, VARY));
+            .checking(fields -> SettingSchema.checkEachOnce(fields, fields.find(VARY)));
 
     private SwarmSchema() {}
 }

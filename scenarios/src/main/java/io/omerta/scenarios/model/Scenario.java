@@ -68,27 +68,32 @@ public record Scenario(
 
     /** The same about something else; its text does not know. */
     public Scenario with(Subject other) {
-        return with(seed, other, resolvedYaml, variants, swarm);
+        return with(seed, other, resolvedYaml, variants, sweep, swarm);
     }
 
     /** The same with another seed; its text does not know. */
     @API(status = API.Status.INTERNAL)
     public Scenario withSeed(long other) {
-        return with(other, subject, resolvedYaml, variants, swarm);
+        return with(other, subject, resolvedYaml, variants, sweep, swarm);
     }
 
     /** The same with other variants and another swarm; its text does not know. */
     @API(status = API.Status.INTERNAL)
     public Scenario with(List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
-        return with(seed, subject, resolvedYaml, otherVariants, otherSwarm);
+        return with(seed, subject, resolvedYaml, otherVariants, sweep, otherSwarm);
     }
 
     Scenario withText(String text) {
-        return with(seed, subject, text, variants, swarm);
+        return with(seed, subject, text, variants, sweep, swarm);
     }
 
     private Scenario with(
-            long otherSeed, Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
+            long otherSeed,
+            Subject other,
+            String text,
+            List<Variant> otherVariants,
+            @Nullable Sweep otherSweep,
+            @Nullable Swarm otherSwarm) {
         return new Scenario(
                 name,
                 title,
@@ -106,13 +111,32 @@ public record Scenario(
                 figures,
                 comparison,
                 otherVariants,
-                sweep,
+                otherSweep,
                 otherSwarm,
                 report,
                 text,
                 inputs,
                 folder,
                 notes);
+    }
+
+    /** One of its variants for a command that runs no other, with the sweep if there is one. */
+    @API(status = API.Status.INTERNAL)
+    public Scenario alone(String variantName) {
+        Scenario own = variants.stream()
+                .filter(variant -> variant.name().equals(variantName))
+                .findFirst()
+                .orElseThrow()
+                .alone();
+        return sweep == null
+                ? own
+                : own.with(
+                        own.seed,
+                        own.subject,
+                        own.resolvedYaml + ResolvedText.entry(resolvedYaml, "sweep"),
+                        List.of(),
+                        sweep.ofVariant(variantName),
+                        own.swarm);
     }
 
     /** The scenario of the variant of a name, or this one if it has none of that name. */

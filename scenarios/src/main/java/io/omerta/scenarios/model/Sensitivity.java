@@ -2,6 +2,7 @@ package io.omerta.scenarios.model;
 
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.stats.LatinHypercubeDesign;
 import io.omerta.sim.stats.MorrisDesign;
 import io.omerta.sim.stats.SobolDesign;
 import java.math.BigDecimal;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which settings matter: many are varied at once within their ranges, by a design that tells their effects apart.
@@ -29,27 +31,67 @@ public record Sensitivity(List<Factor> factors, Method method, long seed) {
     }
 
     /**
-     * One setting and its range.
+     * One setting with its range or its values.
      *
      * @param key dotted key
-     * @param from lowest value
+     * @param from lowest value of a range
      * @param to highest value, above {@code from}
      * @param logarithmic whether its logarithm is spread evenly instead of itself
      * @param whole whether it takes whole numbers only
      * @param unit written behind the number, or ""
+     * @param label what charts call it
+     * @param choices the values that it takes in place of a range, each as often as another; or null
      */
-    public record Factor(String key, double from, double to, boolean logarithmic, boolean whole, String unit) {
+    public record Factor(
+            String key,
+            double from,
+            double to,
+            boolean logarithmic,
+            boolean whole,
+            String unit,
+            String label,
+            Sweep.@Nullable Axis choices) {
+        /** A range that is called by its key. */
+        public Factor(String key, double from, double to, boolean logarithmic, boolean whole, String unit) {
+            this(key, from, to, logarithmic, whole, unit, key, null);
+        }
+
+        /** One that takes some values. */
+        public static Factor of(Sweep.Axis choices) {
+            return new Factor(choices.key(), 0, 1, false, false, "", choices.label(), choices);
+        }
+
+        /** Its value and those of the keys that change with it, as YAML, at a place from 0 to 1. */
+        public Map<String, String> changes(double coordinate) {
+            return choices == null ? Map.of(key, at(coordinate)) : choices.changes(choice(choices, coordinate));
+        }
+
+        /** A number that rises with the value, or with its place among the choices, and is equal for equal values. */
+        public double rank(double coordinate) {
+            return choices == null ? Double.parseDouble(number(coordinate)) : choice(choices, coordinate);
+        }
+
+        private static int choice(Sweep.Axis choices, double coordinate) {
+            int count = choices.values().size();
+            return Math.min(count - 1, (int) (coordinate * count));
+        }
+
         /**
          * The value as YAML.
          *
          * @param coordinate place in the range, from 0 to 1
          */
         public String at(double coordinate) {
+            if (choices != null) {
+                return choices.values().get(choice(choices, coordinate));
+            }
+            return unit.isEmpty() ? number(coordinate) : number(coordinate) + " " + unit;
+        }
+
+        private String number(double coordinate) {
             double value = logarithmic ? from * StrictMath.pow(to / from, coordinate) : from + coordinate * (to - from);
             BigDecimal number = whole ? BigDecimal.valueOf(Math.round(value)) : new BigDecimal(value).round(DIGITS);
-            String text =
-                    number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
-            return unit.isEmpty() ? text : text + " " + unit;
+            return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
         }
     }
 
@@ -62,14 +104,22 @@ public record Sensitivity(List<Factor> factors, Method method, long seed) {
     /** Which share of the variance each factor causes, by itself and together with others. */
     public record Sobol(int rows) implements Method {}
 
+    /** Points that fill the ranges evenly: each factor has one in each of so many equal parts of its range. */
+    public record LatinHypercube(int points) implements Method {}
+
     /** Places in the ranges at which the model is run, each from 0 to 1 for every factor. */
     public List<double[]> points() {
-        if (method instanceof Morris morris) {
-            MorrisDesign design = design(morris);
-            return IntStream.range(0, design.size()).mapToObj(design::point).toList();
-        }
-        SobolDesign design = design((Sobol) method);
-        return IntStream.range(0, design.size()).mapToObj(design::point).toList();
+        return switch (method) {
+            case Morris morris -> {
+                MorrisDesign design = design(morris);
+                yield IntStream.range(0, design.size()).mapToObj(design::point).toList();
+            }
+            case Sobol sobol -> {
+                SobolDesign design = design(sobol);
+                yield IntStream.range(0, design.size()).mapToObj(design::point).toList();
+            }
+            case LatinHypercube cube -> LatinHypercubeDesign.points(factors.size(), cube.points(), stream());
+        };
     }
 
     /** The places where all factors are lowest, and highest. */
@@ -83,7 +133,7 @@ public record Sensitivity(List<Factor> factors, Method method, long seed) {
     public Map<String, String> settings(double[] place) {
         Map<String, String> settings = new LinkedHashMap<>();
         for (int i = 0; i < factors.size(); i++) {
-            settings.put(factors.get(i).key(), factors.get(i).at(place[i]));
+            settings.putAll(factors.get(i).changes(place[i]));
         }
         return settings;
     }

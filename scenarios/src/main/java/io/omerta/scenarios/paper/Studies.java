@@ -115,9 +115,7 @@ public final class Studies {
     }
 
     private static Map<String, String> values(SearchSpec spec, Map<String, String> changes) {
-        Map<String, String> values = new LinkedHashMap<>();
-        spec.settings()
-                .forEach(setting -> values.put(setting.key(), setting.values().get(0)));
+        Map<String, String> values = spec.firsts();
         values.putAll(changes);
         return values;
     }

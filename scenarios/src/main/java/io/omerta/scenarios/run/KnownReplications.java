@@ -28,6 +28,16 @@ public interface KnownReplications {
         return null;
     }
 
+    /** The name by which it knows the replications of a scenario without variants. */
+    @API(status = API.Status.INTERNAL)
+    default String name(Scenario scenario) {
+        return key(scenario);
+    }
+
+    /** Takes a replication that has just been run, if it wants it for later. */
+    @API(status = API.Status.INTERNAL)
+    default void offer(String run, FoundReplication found) {}
+
     /** Names a scenario without variants by everything that decides its outcome. */
     static String key(Scenario scenario) {
         return TraceHash.sha256(RunDirectory.identity(scenario));

@@ -79,7 +79,10 @@ public record RunCommandLine(List<String> arguments, String file, String variant
 
     /** A whole sweep again. */
     public String ofSweep() {
-        return withChanges(command("sweep").append(quoted(file)), overrides, true);
+        return withChanges(
+                command("sweep").append(quoted(file)).append(variant.isEmpty() ? "" : " --variant " + quoted(variant)),
+                overrides,
+                true);
     }
 
     private String text(List<String> changes, String chosen) {

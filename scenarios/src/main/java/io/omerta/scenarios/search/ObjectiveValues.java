@@ -1,15 +1,18 @@
 package io.omerta.scenarios.search;
 
 import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.agents.search.SearchSpec;
 import io.omerta.sim.agents.search.SearchSpec.Objective;
+import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the tries of a search are ranked by. A time that leaves out many cases is a lower bound, and cannot win by being short. */
@@ -56,7 +59,32 @@ public final class ObjectiveValues {
             seldom.merge(objective, 1L, Long::sum);
             return objective.maximal() ? metric.estimate().value() : Double.NaN;
         }
-        return metric.estimate().value();
+        return estimate(objective, metric).value();
+    }
+
+    /**
+     * In the unit of the objective's target, if that has one.
+     *
+     * @throws io.omerta.scenarios.model.InvalidInputException if the metric measures something else
+     */
+    static Estimate estimate(Objective objective, Metric metric) {
+        Estimate own = metric.estimate();
+        if (objective.target() == null) {
+            return own;
+        }
+        Expectation one = new Expectation(
+                "target",
+                metric.name(),
+                null,
+                Expectation.Over.MEAN,
+                1.0,
+                null,
+                null,
+                null,
+                objective.target().unit());
+        double size = Objects.requireNonNull(one.in(metric.unit()).atLeast());
+        return new Estimate(
+                own.value() / size, own.low() / size, own.high() / size, own.level(), own.method(), own.count());
     }
 
     /** A warning for each objective by which some tries could not be compared with the others. */

@@ -34,6 +34,7 @@ public final class SearchReport {
      * @param shown the run with the changes that the search ended with
      * @param again null if there was no second look
      * @param verdicts of the search as a whole, as are the warnings
+     * @param first tables that lead the others
      */
     public static RunResult of(
             RunResult shown,
@@ -41,8 +42,10 @@ public final class SearchReport {
             Found found,
             @Nullable SecondLook again,
             List<Verdict> verdicts,
-            List<String> warnings) {
-        List<Table> tables = new ArrayList<>(List.of(table(spec, found)));
+            List<String> warnings,
+            List<Table> first) {
+        List<Table> tables = new ArrayList<>(first);
+        tables.add(table(spec, found));
         List<String> notes = new ArrayList<>(shown.notes());
         notes.addAll(warnings);
         if (again == null) {
@@ -128,10 +131,7 @@ public final class SearchReport {
     }
 
     private static Table table(SearchSpec spec, Found found) {
-        Objective first = spec.objectives().get(0);
-        // What was not observed comes last, whichever way is better.
-        Comparator<Trial> order = Comparator.comparingDouble(
-                trial -> (first.maximal() ? -1 : 1) * trial.metrics().get(0));
+        Comparator<Trial> order = Comparator.comparingDouble(trial -> -spec.worth(trial.metrics(), 0));
         List<Trial> best = new ArrayList<>(List.of(found.best()));
         found.trials().stream()
                 .filter(trial -> !trial.equals(found.best()))
@@ -181,10 +181,11 @@ public final class SearchReport {
                 .mapToDouble(trial -> trial.metrics().get(0))
                 .toArray();
         double[] best = values.clone();
+        Trial leader = found.trials().get(0);
         for (int i = 1; i < count; i++) {
-            boolean better =
-                    Double.isNaN(best[i - 1]) || (objective.maximal() ? best[i] > best[i - 1] : best[i] < best[i - 1]);
-            best[i] = better ? best[i] : best[i - 1];
+            Trial trial = found.trials().get(i);
+            leader = spec.worth(trial.metrics(), 0) > spec.worth(leader.metrics(), 0) ? trial : leader;
+            best[i] = leader.metrics().get(0);
         }
         return new Chart.Lines(
                 PROGRESS,

@@ -10,7 +10,6 @@ import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +70,8 @@ public final class SearchTries {
     }
 
     private Map<String, String> settings(Try each) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        spec.settings()
-                .forEach(setting -> settings.put(
-                        setting.key(),
-                        each.changes()
-                                .getOrDefault(setting.key(), setting.values().get(0))));
+        Map<String, String> settings = spec.firsts();
+        settings.putAll(each.changes());
         return settings;
     }
 }

@@ -15,7 +15,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ public final class PartFile implements AutoCloseable {
     private final Path file;
     private final Path growing;
     private final FileChannel channel;
-    private final Set<ReplicationKey> found = new HashSet<>();
+    private final Map<ReplicationKey, PartReader.Place> found = new HashMap<>();
     private long end;
 
     /** Another process is running the part. */
@@ -85,6 +87,29 @@ public final class PartFile implements AutoCloseable {
             }
         } catch (IOException e) {
             throw unwritable(growing, e, "");
+        }
+    }
+
+    /**
+     * Opens a file that never becomes whole, and keeps its name. It is emptied if it has another header.
+     *
+     * @throws TakenException if another process has it open
+     */
+    static PartFile openEndless(Path file, StudyHeader header) {
+        try {
+            FileChannel channel = FileChannel.open(
+                    file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            try {
+                lock(channel, file);
+                PartFile part = new PartFile(file, file, channel);
+                part.begin(header);
+                return part;
+            } catch (IOException | RuntimeException failure) {
+                channel.close();
+                throw failure;
+            }
+        } catch (IOException e) {
+            throw unwritable(file, e, "");
         }
     }
 
@@ -164,7 +189,7 @@ public final class PartFile implements AutoCloseable {
     private void begin(StudyHeader header) throws IOException {
         PartReader before = PartReader.read(growing, Channels.newInputStream(channel));
         if (before != null && before.header().isSameStudy(header)) {
-            found.addAll(before.keys());
+            found.putAll(before.places());
             end = before.end();
             channel.truncate(end);
         } else {
@@ -175,7 +200,7 @@ public final class PartFile implements AutoCloseable {
 
     /** Those that need not be run again. */
     public synchronized Set<ReplicationKey> found() {
-        return Set.copyOf(found);
+        return Set.copyOf(found.keySet());
     }
 
     /**
@@ -194,22 +219,50 @@ public final class PartFile implements AutoCloseable {
     /** The same for a study whose tasks have records of their own kind. */
     public void add(ReplicationKey key, byte[] content) {
         try {
-            ByteArrayOutputStream body = new ByteArrayOutputStream();
-            DataOutputStream out = new DataOutputStream(body);
-            out.writeUTF(key.run());
-            out.writeInt(key.replication());
-            out.write(content);
-            CRC32 checksum = new CRC32();
-            checksum.update(body.toByteArray());
-            ByteBuffer record = ByteBuffer.allocate(PartReader.RECORD_HEAD_BYTES + body.size());
-            record.putInt(body.size()).putInt((int) checksum.getValue()).put(body.toByteArray());
-            write(record.array());
+            byte[] record = record(key, content);
+            synchronized (this) {
+                write(record);
+                found.put(key, new PartReader.Place(end - content.length, content.length));
+            }
         } catch (IOException e) {
             throw unwritable(growing, e, "; " + found().size() + " replications are kept, and not run again");
         }
-        synchronized (this) {
-            found.add(key);
+    }
+
+    private static byte[] record(ReplicationKey key, byte[] content) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(body);
+        out.writeUTF(key.run());
+        out.writeInt(key.replication());
+        out.write(content);
+        CRC32 checksum = new CRC32();
+        checksum.update(body.toByteArray());
+        return ByteBuffer.allocate(PartReader.RECORD_HEAD_BYTES + body.size())
+                .putInt(body.size())
+                .putInt((int) checksum.getValue())
+                .put(body.toByteArray())
+                .array();
+    }
+
+    synchronized boolean has(ReplicationKey key) {
+        return found.containsKey(key);
+    }
+
+    /**
+     * What was added under a key, read through the open channel: closing another would give up the lock.
+     *
+     * @return null if there is nothing, or if it has been overwritten, as it may be on a file system without locks
+     */
+    synchronized byte @Nullable [] content(ReplicationKey key) throws IOException {
+        PartReader.Place place = found.get(key);
+        if (place == null) {
+            return null;
         }
+        int head = record(key, new byte[0]).length;
+        byte[] stored =
+                Channels.newInputStream(channel.position(place.from() - head)).readNBytes(head + place.length());
+        byte[] content = Arrays.copyOfRange(stored, Math.min(head, stored.length), stored.length);
+        return Arrays.equals(stored, record(key, content)) ? content : null;
     }
 
     private synchronized void write(byte[] bytes) throws IOException {

@@ -32,7 +32,7 @@ final class PartReader {
     private long end;
 
     /** Of the body of a record, in bytes. */
-    private record Place(long from, int length) {}
+    record Place(long from, int length) {}
 
     private PartReader(Path file, StudyHeader header, long end) {
         this.file = file;
@@ -99,6 +99,10 @@ final class PartReader {
 
     StudyHeader header() {
         return header;
+    }
+
+    Map<ReplicationKey, Place> places() {
+        return places;
     }
 
     Set<ReplicationKey> keys() {

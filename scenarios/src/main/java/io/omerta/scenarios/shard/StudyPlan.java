@@ -26,21 +26,14 @@ public interface StudyPlan {
     /** All replications of some scenarios and their variants; of equal ones, one is enough. */
     static StudyPlan of(List<Scenario> scenarios) {
         Map<ReplicationKey, Task> tasks = new LinkedHashMap<>();
-        for (Scenario scenario : scenarios) {
-            if (scenario.variants().isEmpty()) {
-                add(scenario, "", List.of(), tasks);
-            }
-            for (Variant variant : scenario.variants()) {
-                add(variant.scenario(), variant.name(), List.of(), tasks);
-            }
-        }
+        scenarios.forEach(scenario -> addAll(scenario, List.of(), tasks));
         return of(tasks);
     }
 
     /** All replications at the points of a sweep. */
     static StudyPlan ofPoints(List<Variant> points) {
         Map<ReplicationKey, Task> tasks = new LinkedHashMap<>();
-        points.forEach(point -> add(point.scenario(), "", point.asOverrides(), tasks));
+        points.forEach(point -> addAll(point.scenario(), point.asOverrides(), tasks));
         return of(tasks);
     }
 
@@ -63,6 +56,13 @@ public interface StudyPlan {
                 return all.get(number);
             }
         };
+    }
+
+    private static void addAll(Scenario scenario, List<String> changes, Map<ReplicationKey, Task> tasks) {
+        if (scenario.variants().isEmpty()) {
+            add(scenario, "", changes, tasks);
+        }
+        scenario.variants().forEach(variant -> add(variant.scenario(), variant.name(), changes, tasks));
     }
 
     private static void add(Scenario scenario, String variant, List<String> changes, Map<ReplicationKey, Task> tasks) {

@@ -13,25 +13,20 @@ final class DesignChance {
 
     private DesignChance() {}
 
-    /** @param runs all replications of all points, in the order of their points */
-    static List<Warning> warnings(List<String> metrics, List<PointRun> runs, int replications) {
-        if (replications == 1) {
+    static List<Warning> warnings(List<Response> responses) {
+        if (responses.stream().anyMatch(response -> response.values()[0].length == 1)) {
             return List.of(new Warning(
                     WarningId.SAMPLING_NOISE,
                     "sampling noise is attributed to the factors, and one replication cannot estimate it; use"
                             + " --replications 2 or more"));
         }
-        return metrics.stream()
-                .flatMap(metric -> warning(metric, values(metric, runs, replications)).stream())
+        return responses.stream()
+                .flatMap(response -> warning(response.name(), whole(response.values())).stream())
                 .toList();
     }
 
     /** Of the points at which every replication has one. */
-    private static double[][] values(String metric, List<PointRun> runs, int replications) {
-        double[][] values = new double[runs.size() / replications][replications];
-        for (int i = 0; i < runs.size(); i++) {
-            values[i / replications][i % replications] = runs.get(i).value(metric);
-        }
+    private static double[][] whole(double[][] values) {
         return Arrays.stream(values)
                 .filter(point -> Arrays.stream(point).allMatch(Double::isFinite))
                 .toArray(double[][]::new);

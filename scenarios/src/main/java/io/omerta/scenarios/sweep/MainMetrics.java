@@ -21,15 +21,15 @@ record MainMetrics(List<String> shown, List<String> constant) {
     private static final int UNNAMED_MAX = 6;
 
     /** @param lead the scenario's */
-    static MainMetrics of(Sweep sweep, List<String> lead, Collection<RunResult> points) {
+    static MainMetrics of(Sweep sweep, List<String> lead, List<Cell> cells, Collection<RunResult> points) {
         Map<String, List<List<Double>>> values = new LinkedHashMap<>();
-        for (RunResult point : points) {
-            for (Metric metric : point.metrics()) {
+        for (Cell cell : cells) {
+            for (Metric metric : cell.metrics().values()) {
                 values.computeIfAbsent(metric.name(), any -> new ArrayList<>()).add(metric.perReplication());
             }
         }
         List<String> constant = values.entrySet().stream()
-                .filter(metric -> metric.getValue().size() == points.size()
+                .filter(metric -> metric.getValue().size() == cells.size()
                         && metric.getValue().stream().distinct().count() == 1)
                 .map(Map.Entry::getKey)
                 .toList();

@@ -29,15 +29,16 @@ public final class PointFolders {
                 .filter(each ->
                         each.id().equals(SweepReport.TABLE) && each.columns().contains(LINK))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException("--point needs a sweep over axes, and " + folder
+                .orElseThrow(() -> new InvalidInputException("--point needs a grid or a Latin hypercube, and " + folder
                         + " is none; give the folder of the run itself, without --point"));
         List<List<String>> rows = table.rows();
         String link = rows.stream()
                 .filter(row -> row.get(0).equals(Integer.toString(point)))
                 .map(row -> row.get(1))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException(folder + " has no point " + point + "; its " + rows.size()
-                        + " points have numbers from " + rows.get(0).get(0) + " to "
+                .orElseThrow(() -> new InvalidInputException(folder + " has no point " + point + "; its "
+                        + rows.stream().map(List::getFirst).distinct().count() + " points have numbers from "
+                        + rows.get(0).get(0) + " to "
                         + rows.get(rows.size() - 1).get(0)));
         Path place = folder.toRealPath().resolve(link).resolveSibling("").normalize();
         if (!Files.isDirectory(place)) {

@@ -1,19 +1,20 @@
 package io.omerta.scenarios.sweep;
 
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.execute.OutcomeAssembly;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.MetricKind;
-import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -24,29 +25,67 @@ final class SweepCharts {
     private static final int MOST_SERIES = 12;
     private static final int MOST_BARS = 30;
 
-    private final Sweep sweep;
-    private final List<Map<String, Metric>> points = new ArrayList<>();
+    private final List<Sweep.Axis> axes;
 
-    /** @param points results of all points, in order */
-    SweepCharts(Sweep sweep, List<RunResult> points) {
-        this.sweep = sweep;
-        for (RunResult point : points) {
-            Map<String, Metric> metrics = new LinkedHashMap<>();
-            point.metrics().forEach(metric -> metrics.put(metric.name(), metric));
-            this.points.add(metrics);
+    /** The metrics at each combination of values, the last axis varying fastest; none at an impossible one. */
+    private final List<Map<String, Metric>> points;
+
+    private SweepCharts(List<Sweep.Axis> axes, List<Map<String, Metric>> points) {
+        this.axes = axes;
+        this.points = points;
+    }
+
+    /**
+     * The charts of a grid. Variants are the lines over one axis; with two, each variant has its own charts.
+     *
+     * @param cells all of the sweep
+     * @param lead the scenario's, which may ask for heat maps
+     */
+    static List<Chart> of(
+            Sweep sweep, List<String> variants, List<Cell> cells, Collection<Metric> metrics, List<String> lead) {
+        Predicate<Metric> hasMap =
+                metric -> lead.contains(metric.name().substring(metric.name().indexOf('/') + 1) + "-map");
+        if (variants.size() > 1 && sweep.axes().size() == 1) {
+            List<Map<String, Metric>> grid =
+                    new ArrayList<>(Collections.nCopies(sweep.places() * variants.size(), Map.of()));
+            cells.forEach(cell -> grid.set(
+                    sweep.place(cell.point()) * variants.size() + variants.indexOf(cell.variant()), cell.metrics()));
+            return new SweepCharts(
+                            List.of(
+                                    sweep.axes().getFirst(),
+                                    new Sweep.Axis("variant", variants, false, Map.of(), "variant")),
+                            grid)
+                    .of(metrics, hasMap);
         }
+        List<Chart> charts = new ArrayList<>();
+        for (String variant : variants) {
+            List<Map<String, Metric>> grid = new ArrayList<>(Collections.nCopies(sweep.places(), Map.of()));
+            cells.stream()
+                    .filter(cell -> cell.variant().equals(variant))
+                    .forEach(cell -> grid.set(
+                            sweep.place(cell.point()),
+                            cell.metrics().values().stream()
+                                    .map(metric -> OutcomeAssembly.named(variant, metric))
+                                    .collect(Collectors.toMap(Metric::name, metric -> metric))));
+            charts.addAll(new SweepCharts(sweep.axes(), grid)
+                    .of(
+                            metrics.stream()
+                                    .map(metric -> OutcomeAssembly.named(variant, metric))
+                                    .toList(),
+                            hasMap));
+        }
+        return charts;
     }
 
     /** @param hasMap whether a metric that has lines or bars gets a heat map as well */
-    List<Chart> of(Collection<Metric> metrics, Predicate<Metric> hasMap) {
+    private List<Chart> of(Collection<Metric> metrics, Predicate<Metric> hasMap) {
         List<Chart> charts = new ArrayList<>();
-        int axes = sweep.axes().size();
-        if (axes > 2) {
+        if (axes.size() > 2) {
             return charts;
         }
-        Sweep.Axis first = sweep.axes().get(0);
+        Sweep.Axis first = axes.get(0);
         SweepScale scale = SweepScale.of(first);
-        boolean few = axes == 1 || sweep.axes().get(1).values().size() <= MOST_SERIES;
+        boolean few = axes.size() == 1 || axes.get(1).values().size() <= MOST_SERIES;
         for (Metric metric : metrics) {
             int before = charts.size();
             if (few && scale != null) {
@@ -54,7 +93,7 @@ final class SweepCharts {
             } else if (few && first.values().size() <= MOST_BARS) {
                 charts.add(bars(metric, first));
             }
-            if (axes == 2 && (charts.size() == before || hasMap.test(metric))) {
+            if (axes.size() == 2 && (charts.size() == before || hasMap.test(metric))) {
                 charts.add(heatMap(metric));
             }
         }
@@ -63,10 +102,10 @@ final class SweepCharts {
 
     /** Names of the lines or series: the values of the second axis, if there is one. */
     private List<String> series(Metric metric) {
-        return sweep.axes().size() == 1
+        return axes.size() == 1
                 ? List.of(metric.label())
-                : sweep.axes().get(1).values().stream()
-                        .map(value -> sweep.axes().get(1).label() + " = " + value)
+                : axes.get(1).values().stream()
+                        .map(value -> axes.get(1).label() + " = " + value)
                         .toList();
     }
 
@@ -134,12 +173,12 @@ final class SweepCharts {
     }
 
     private Chart heatMap(Metric metric) {
-        Sweep.Axis down = sweep.axes().get(0);
-        Sweep.Axis across = sweep.axes().get(1);
+        Sweep.Axis down = axes.get(0);
+        Sweep.Axis across = axes.get(1);
         double[][] values = new double[down.values().size()][across.values().size()];
         List<Chart.Partial> partial = new ArrayList<>();
         for (int i = 0; i < points.size(); i++) {
-            int[] at = sweep.positions(i);
+            int[] at = {i / across.values().size(), i % across.values().size()};
             values[at[0]][at[1]] = estimate(i, metric.name()).value();
             partial.addAll(partial(i, metric, at[0], at[1]));
         }
@@ -194,7 +233,12 @@ final class SweepCharts {
         }
         boolean isCut = intervals.stream().anyMatch(mean -> mean.low() < range.least() || mean.high() > range.most());
         return "Mean over replications with its confidence interval"
-                + (intervals.size() == points.size() ? "." : ", where at least two have a value.")
+                + (intervals.size()
+                                == points.stream()
+                                        .filter(point -> !point.isEmpty())
+                                        .count()
+                        ? "."
+                        : ", where at least two have a value.")
                 + (isCut ? " Intervals end at the limits of the metric." : "");
     }
 

@@ -5,12 +5,10 @@ import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
-import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,22 +22,27 @@ final class SweepHeadline {
         this.quantity = quantity;
     }
 
-    /** @param points results by the number of their point */
-    static SweepHeadline of(Sweep sweep, SortedMap<Integer, RunResult> points, Metric shown) {
+    static SweepHeadline of(Sweep sweep, List<Cell> cells, Metric shown) {
         List<Quantity.Value> values = new ArrayList<>();
-        points.forEach((point, result) -> values.add(result.metrics().stream()
-                .filter(metric -> metric.name().equals(shown.name()))
-                .findFirst()
-                .map(metric -> new Quantity.Value(
-                        settings(sweep, point),
-                        metric.estimate(),
-                        metric.perReplication().size(),
-                        metric.meanUnfinished()))
-                .orElseGet(() -> new Quantity.Value(settings(sweep, point), Estimate.point(Double.NaN, 0), 0, 0))));
+        for (Cell cell : cells) {
+            Metric metric = cell.metrics().get(shown.name());
+            String place = settings(sweep, cell.point()) + (cell.variant().isEmpty() ? "" : " in " + cell.variant());
+            values.add(
+                    metric == null
+                            ? new Quantity.Value(place, Estimate.point(Double.NaN, 0), 0, 0)
+                            : new Quantity.Value(
+                                    place,
+                                    metric.estimate(),
+                                    metric.perReplication().size(),
+                                    metric.meanUnfinished()));
+        }
         return new SweepHeadline(new Quantity(shown.name(), shown.label(), shown.unit(), values, shown.kind()));
     }
 
     private static String settings(Sweep sweep, int point) {
+        if (sweep.axes().isEmpty()) {
+            return sweep.points().get(point).name();
+        }
         int[] positions = sweep.positions(point);
         return IntStream.range(0, positions.length)
                 .mapToObj(axis -> sweep.axes().get(axis).label() + " = "

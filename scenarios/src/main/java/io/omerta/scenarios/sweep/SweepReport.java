@@ -1,18 +1,19 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.reports.data.MetricsCsv;
-import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
-import io.omerta.scenarios.data.SettingColumns;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Sensitivity;
+import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.chart.LossLines;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.warning.UnknownLeads;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.DataTable;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
@@ -41,15 +42,20 @@ public final class SweepReport {
     /** Identifier of the table of points. */
     public static final String TABLE = "points";
 
+    private final Scenario scenario;
     private final Sweep sweep;
     private final SortedMap<Integer, RunResult> points;
-
+    private final List<Cell> cells = new ArrayList<>();
     private final MainMetrics main;
+    private final SweepData data;
 
     private SweepReport(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
+        this.scenario = scenario;
         this.sweep = sweep;
         this.points = points;
-        this.main = MainMetrics.of(sweep, scenario.report().lead(), points.values());
+        points.forEach((point, run) -> cells.addAll(Cell.of(point, scenario, run)));
+        this.main = MainMetrics.of(sweep, scenario.report().lead(), cells, points.values());
+        this.data = new SweepData(scenario, sweep);
     }
 
     /** What a sweep keeps of a point until its end: not the charts, which grow with the length of the run. */
@@ -93,13 +99,18 @@ public final class SweepReport {
         boolean complete = points.size() == sweep.points().size()
                 && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
         List<Table> tables = new ArrayList<>(List.of(report.table(folders)));
+        Indices indices = complete ? report.indices() : null;
+        tables.addAll(indices == null ? List.of() : indices.tables());
+        tables.addAll(report.differences());
+        tables.addAll(report.data.impossible());
         tables.addAll(RunSetup.ofPoints(report.byName()));
         tables.addAll(RunSetup.settings(
                 scenario, Map.of("", scenario), " At a point, the values of the axes replace these."));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(report.notes());
-        List<Chart> charts = complete ? report.charts(scenario.report().lead()) : List.of();
-        List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
+        List<Chart> charts = indices != null ? indices.charts() : complete ? report.charts() : List.of();
+        List<Warning> warnings = new ArrayList<>(SweepData.warnings(sweep));
+        warnings.addAll(Warnings.ofPoints(report.byName()));
         if (complete) {
             warnings.addAll(report.idleAxes());
             warnings.addAll(UnknownLeads.ofSweep(
@@ -122,9 +133,30 @@ public final class SweepReport {
                 .withUnnoted(Warnings.allOfPoints(report.byName()));
     }
 
-    private List<Chart> charts(List<String> lead) {
-        return new SweepCharts(sweep, List.copyOf(points.values()))
-                .of(known(main.charted()).values(), metric -> lead.contains(metric.name() + "-map"));
+    private List<Chart> charts() {
+        return SweepCharts.of(
+                sweep,
+                Cell.variants(scenario),
+                cells,
+                known(main.charted()).values(),
+                scenario.report().lead());
+    }
+
+    /** Null for a grid. */
+    private @Nullable Indices indices() {
+        Sensitivity design = sweep.sensitivity();
+        return design == null
+                ? null
+                : new Indices(scenario, sweep, design, Response.of(scenario, main.charted(), cells));
+    }
+
+    /** At an interrupted point, equal places need not have equal seeds. */
+    private List<Table> differences() {
+        return data.differences(
+                cells.stream()
+                        .filter(cell -> at(points, cell.point()).completion() == Completion.COMPLETE)
+                        .toList(),
+                main.shown());
     }
 
     private List<String> notes() {
@@ -142,7 +174,7 @@ public final class SweepReport {
                         sweep.metrics().stream())
                 .toList();
         List<SweepHeadline> candidates = known(named.isEmpty() ? shown : named).values().stream()
-                .map(metric -> SweepHeadline.of(sweep, points, metric))
+                .map(metric -> SweepHeadline.of(sweep, cells, metric))
                 .toList();
         List<String> losses = LossLines.ofRuns(
                 byName().entrySet().stream().map(point -> LossLines.Run.of(point.getKey(), point.getValue())));
@@ -159,26 +191,21 @@ public final class SweepReport {
         return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of(), losses);
     }
 
-    /** The metrics that are asked for or shown, point by point, for programs to read. */
-    public static RunData data(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
+    /** For programs: the metrics that are asked for or shown in metrics.csv, and all of them as outputs. */
+    public static List<RunFiles> files(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
         SweepReport report = new SweepReport(scenario, sweep, points);
-        Set<String> shown = new HashSet<>(report.metrics());
-        shown.addAll(report.main.shown());
-        List<Map<String, String>> settings = SettingColumns.ofPoints(sweep.points());
-
-        List<Group> groups = new ArrayList<>();
-        for (int i : points.keySet()) {
-            groups.add(new Group(
-                    scenario.name(),
-                    "",
-                    Integer.toString(i),
-                    PointTables.apart(settings.get(i), MetricsCsv.COLUMNS),
-                    at(points, i).manifest().replicationTraces(),
-                    at(points, i).metrics().stream()
-                            .filter(metric -> shown.contains(metric.name()))
-                            .toList()));
-        }
-        return new RunData(groups);
+        List<String> all = report.cells.stream()
+                .flatMap(cell -> cell.metrics().keySet().stream())
+                .distinct()
+                .toList();
+        Set<String> shown = new HashSet<>(sweep.metrics().isEmpty() ? all : report.main.shown());
+        shown.addAll(sweep.metrics());
+        List<RunFiles> files = new ArrayList<>(new RunData(report.cells.stream()
+                        .map(cell -> report.data.group(cell, shown))
+                        .toList())
+                .files());
+        files.add(report.data.outputs(all, report.cells));
+        return files;
     }
 
     private Map<String, RunResult> byName() {
@@ -215,17 +242,6 @@ public final class SweepReport {
         return firsts.size() < points.size();
     }
 
-    /** The metrics that are asked for, or all that any point has. */
-    private List<String> metrics() {
-        return sweep.metrics().isEmpty()
-                ? points.values().stream()
-                        .flatMap(point -> point.metrics().stream())
-                        .map(Metric::name)
-                        .distinct()
-                        .toList()
-                : sweep.metrics();
-    }
-
     private List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
         for (int i : points.keySet()) {
@@ -244,49 +260,59 @@ public final class SweepReport {
         return verdicts;
     }
 
-    private @Nullable Metric metric(int point, String name) {
-        return at(points, point).metrics().stream()
-                .filter(metric -> metric.name().equals(name))
-                .findFirst()
-                .orElse(null);
-    }
-
     private Table table(Map<Integer, Path> folders) {
-        List<String> metrics = main.shown();
         boolean hasLinks = !folders.isEmpty();
-        List<String> columns = new ArrayList<>();
-        sweep.axes().forEach(axis -> columns.add(axis.key()));
-        Map<String, Metric> known = known(metrics);
-        metrics.forEach(name -> columns.add(label(name, known.get(name))));
+        boolean hasVariants = !scenario.variants().isEmpty();
+        Sensitivity design = sweep.sensitivity();
+        List<String> keys = design == null
+                ? sweep.axes().stream().map(Sweep.Axis::key).toList()
+                : design.factors().stream().map(Factor::key).toList();
+        List<String> columns = new ArrayList<>(hasLinks ? List.of(PointFolders.NUMBER, PointFolders.LINK) : List.of());
+        columns.addAll(keys);
+        columns.addAll(hasVariants ? List.of("variant") : List.of());
+        Map<String, Metric> known = known(main.shown());
+        main.shown().forEach(name -> columns.add(label(name, known.get(name))));
         List<List<String>> rows = new ArrayList<>();
-        for (int i : points.keySet()) {
+        List<Map<String, Object>> estimates = new ArrayList<>();
+        for (Cell cell : cells) {
             List<String> row = new ArrayList<>();
-            int[] positions = sweep.positions(i);
-            for (int axis = 0; axis < positions.length; axis++) {
-                row.add(sweep.axes().get(axis).values().get(positions[axis]));
-            }
-            for (String name : metrics) {
-                Metric metric = metric(i, name);
-                row.add(metric == null ? NumberText.NOT_OBSERVED : NumberText.mean(metric));
-            }
             if (hasLinks) {
-                row.add(0, Integer.toString(i));
-                row.add(1, ReportLinks.to(Objects.requireNonNull(folders.get(i))));
+                row.add(Integer.toString(cell.point()));
+                row.add(ReportLinks.to(Objects.requireNonNull(folders.get(cell.point()))));
+            }
+            keys.forEach(key -> row.add(data.setting(cell.point(), key)));
+            row.addAll(hasVariants ? List.of(cell.variant()) : List.of());
+            for (String name : main.shown()) {
+                Metric metric = cell.metrics().get(name);
+                row.add(metric == null ? NumberText.NOT_OBSERVED : NumberText.mean(metric));
+                if (metric != null) {
+                    estimates.add(estimate(cell, metric));
+                }
             }
             rows.add(row);
         }
-        if (hasLinks) {
-            columns.add(0, PointFolders.NUMBER);
-            columns.add(1, PointFolders.LINK);
-        }
-        return new Table(
+        Table table = new Table(
                 TABLE,
                 "Points",
-                "Mean over replications ± the half-width of its confidence interval, at every combination of"
-                        + " values. All points have the same seeds."
+                "Mean over replications ± the half-width of its confidence interval, at "
+                        + (design == null ? "every combination of values" : "the points of a Latin hypercube")
+                        + ". All points have the same seeds."
                         + (hasLinks ? " The report of a point has all its metrics." : ""),
                 columns,
                 rows);
+        return estimates.isEmpty() ? table : table.with(DataTable.of(TABLE, estimates));
+    }
+
+    private Map<String, Object> estimate(Cell cell, Metric metric) {
+        Map<String, Object> row = data.columns(cell.point());
+        row.put("variant", cell.variant());
+        row.put("metric", metric.name());
+        row.put("unit", metric.unit());
+        row.put("value", metric.estimate().value());
+        row.put("low", metric.estimate().low());
+        row.put("high", metric.estimate().high());
+        row.put("count", metric.estimate().count());
+        return row;
     }
 
     private static String label(String name, @Nullable Metric metric) {
@@ -297,8 +323,8 @@ public final class SweepReport {
     private Map<String, Metric> known(List<String> names) {
         Map<String, Metric> known = new LinkedHashMap<>();
         for (String name : names) {
-            for (int i : points.keySet()) {
-                Metric metric = metric(i, name);
+            for (Cell cell : cells) {
+                Metric metric = cell.metrics().get(name);
                 if (metric != null) {
                     known.putIfAbsent(name, metric);
                 }

@@ -41,7 +41,7 @@ class JsonSchemaTest {
                     + "|duplicate (node id|variant|expectation|figure)|is not a dotted key|in variant \"|must ascend|there are [0-9]+ nodes|has no element|a variant cannot|has no key|needs two different nodes|never ends"
                     + "|must be shorter|only one group|no degree distribution|there are only|must be (below|even)|has another seed|at least two variants|is below at_least|cannot be combined with variants|needs either values|more than [0-9]+ points"
                     + "|has no limit on the share|limits a share|statements about the attack have|controls are the variant|is a control of"
-                    + "|a difference is between|needs a list of metrics|must end above|must begin above|does not apply to|is a factor|holds? this text|with this, transaction");
+                    + "|a difference is between|needs a list of metrics|must end above|from and to above 0|does not apply to|varies twice|holds? this text|with this, transaction");
 
     @ParameterizedTest
     @FieldSource("VALID")

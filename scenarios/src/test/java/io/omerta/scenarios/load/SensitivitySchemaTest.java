@@ -51,7 +51,7 @@ class SensitivitySchemaTest {
 
     @Test
     void aLogarithmicRangeFromZeroIsRefused() {
-        assertProblem("must begin above 0", "sweep.factors[0].from=0");
+        assertProblem("needs from and to above 0", "sweep.factors[0].from=0");
     }
 
     @Test
@@ -72,7 +72,7 @@ class SensitivitySchemaTest {
 
     @Test
     void aFactorIsGivenOnce() {
-        assertProblem("is a factor already", "sweep.factors[1].key=economy.levers.payment_k");
+        assertProblem("varies twice", "sweep.factors[1].key=economy.levers.payment_k");
     }
 
     @Test

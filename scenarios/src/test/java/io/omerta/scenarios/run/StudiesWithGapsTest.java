@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sweeps and searches in which a metric has no value at some points: with few to tell, a rumour never reaches nine tenths. */
 class StudiesWithGapsTest {
-    private static final String RUMOUR =
-            """
+    private static final String RUMOUR = """
             schema_version: 1
             network: {preset: omerta, nodes: 30}
             workload: {type: gossip, messages: 1, fanout: 3}
@@ -131,6 +130,7 @@ class StudiesWithGapsTest {
                 spec,
                 new Search.Found(trials, trials.get(0)),
                 null,
+                List.of(),
                 List.of(),
                 List.of());
 

@@ -113,6 +113,11 @@ public record RunResult(
         return notes.stream().filter(note -> note.startsWith(WARNING)).toList();
     }
 
+    /** What its tables hold for programs. */
+    public List<DataTable> dataTables() {
+        return tables.stream().flatMap(table -> table.data().stream()).toList();
+    }
+
     /** Whether every replication ran to its end. */
     public enum Completion {
         COMPLETE,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A fixed set of keys. */
 public final class ObjectSchema<T> implements SchemaNode<T> {
+
     private final String noun;
     private final List<Key<?>> keys;
     private final boolean exactlyOne;
@@ -286,6 +287,8 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
         }
         if (entry != null) {
             fields.putSpan(key, entry.value().span());
+            DefaultKind kind = DefaultKind.of(key);
+            value = kind == null ? value : kind.completed(value);
         } else if (value instanceof YamlNode.Scalar usual) {
             // A default that does not fit the other keys is a problem of the user's text.
             value = new YamlNode.Scalar(mapping.span(), usual.text(), usual.plain());
@@ -310,6 +313,7 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
         List<String> required = new ArrayList<>();
         for (Key<?> key : keys) {
             JsonObject property = key.type().jsonSchema(extensions);
+            Optional.ofNullable(DefaultKind.of(key)).ifPresent(kind -> kind.allowIn(property));
             property.put("description", key.prose());
             YamlNode defaultNode = key.defaultNode();
             if (defaultNode != null) {

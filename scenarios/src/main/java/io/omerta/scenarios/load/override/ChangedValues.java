@@ -28,11 +28,16 @@ public record ChangedValues(YamlNode file, List<Change> overrides) {
      * @param tree after the overrides and the variant's own changes
      */
     public void ofVariant(String by, List<Change> own, YamlNode tree, InputNotes notes) {
-        own.forEach(change -> notes.changed(value(by, change)));
+        of(by, own, notes);
         if (own.isEmpty()) {
             notes.changed(new ChangedValue(by, "", "", ""));
         }
         ofCommandLine(tree, LISTS, notes);
+    }
+
+    /** Notes some changes alone. */
+    public void of(String by, List<Change> own, InputNotes notes) {
+        own.forEach(change -> notes.changed(value(by, change)));
     }
 
     private void ofCommandLine(YamlNode tree, List<String> leftOut, InputNotes notes) {

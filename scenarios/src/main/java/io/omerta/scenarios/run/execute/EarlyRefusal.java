@@ -34,13 +34,13 @@ public final class EarlyRefusal {
     }
 
     /**
-     * Checks each point of its sweep, if that is a grid: a point may put in a workload with other metrics.
+     * Checks each point of its sweep, if those have folders: a point may put in a workload with other metrics.
      *
      * @throws InvalidInputException as {@link #check} does, with the name of the point
      */
     public static void checkPoints(Scenario scenario) {
         Sweep sweep = scenario.sweep();
-        for (Variant point : sweep == null || sweep.sensitivity() != null ? List.<Variant>of() : sweep.points()) {
+        for (Variant point : sweep == null || !sweep.hasFolders() ? List.<Variant>of() : sweep.points()) {
             try {
                 checkWithoutPrograms(point.scenario());
             } catch (InvalidInputException wrong) {

@@ -107,8 +107,20 @@ public final class VariantRun {
                     ? null
                     : context.known().find(key(), index);
             if (known == null) {
-                add(open().run(within, index, seed(index)));
+                ReplicationFindings own = open().run(within, index, seed(index));
+                add(own);
                 passOnWarnings();
+                if (context.known() != KnownReplications.NONE) {
+                    context.known()
+                            .offer(
+                                    key(),
+                                    new FoundReplication(
+                                            own,
+                                            decisions.stream()
+                                                    .filter(decision -> decision.seed() == seed(index))
+                                                    .map(RecordedDecision::toLine)
+                                                    .toList()));
+                }
             } else {
                 within.executed(known.findings().trace().events());
                 take(known);
@@ -139,7 +151,7 @@ public final class VariantRun {
 
     private synchronized String key() {
         if (key == null) {
-            key = KnownReplications.key(scenario);
+            key = context.known().name(scenario);
         }
         return key;
     }

@@ -7,6 +7,7 @@ import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.model.AgentServices;
@@ -89,7 +90,8 @@ public final class RunDirectory {
      * @return null if there is none that is complete
      */
     public static @Nullable Path find(Path out, Scenario scenario, String label) {
-        if (ProgramSpec.mayReadUnlistedFiles(scenario)) {
+        if (ProgramSpec.mayReadUnlistedFiles(scenario)
+                || scenario.variants().stream().map(Variant::scenario).anyMatch(ProgramSpec::mayReadUnlistedFiles)) {
             return null;
         }
         Path place = out.resolve(scenario.name()).resolve(name(scenario, label));
@@ -226,9 +228,9 @@ public final class RunDirectory {
         return this;
     }
 
-    /** A file beside the directory, for what is to outlast an interruption. */
-    public Path lasting(String ending) {
-        return parent.resolve(name + ending);
+    /** The folder that holds it and the other runs of its name. */
+    public Path parent() {
+        return parent;
     }
 
     /** Where files can be put while the run goes on. */

@@ -43,6 +43,18 @@ public final class UnmeasuredMetric {
         for (Variant variant : scenario.variants()) {
             refuseIn(variant.scenario());
         }
+        if (scenario.sweep() != null && !scenario.variants().isEmpty()) {
+            for (String metric : scenario.sweep().metrics()) {
+                if (scenario.variants().stream()
+                        .allMatch(variant -> isUnknown(variant.scenario(), metric, measured(variant.scenario())))) {
+                    throw refusal(
+                            scenario,
+                            metric,
+                            "\"sweep\"",
+                            measured(scenario.variants().getFirst().scenario()));
+                }
+            }
+        }
         if (scenario.comparison() != null) {
             refuseComparison(scenario, scenario.comparison());
         }
@@ -114,8 +126,9 @@ public final class UnmeasuredMetric {
     /** Every metric that a scenario names, with the first place where it does. */
     private static Map<String, String> named(Scenario scenario) {
         Map<String, String> named = new LinkedHashMap<>();
-        scenario.expectations().forEach(expectation -> named(expectation)
-                .forEach(metric -> named.putIfAbsent(metric, place(expectation))));
+        scenario.expectations()
+                .forEach(expectation ->
+                        named(expectation).forEach(metric -> named.putIfAbsent(metric, place(expectation))));
         if (scenario.attack() != null) {
             named(scenario.attack()).forEach(named::putIfAbsent);
         }
@@ -125,8 +138,9 @@ public final class UnmeasuredMetric {
         if (scenario.sweep() != null) {
             scenario.sweep().metrics().forEach(metric -> named.putIfAbsent(metric, "\"sweep\""));
         }
-        scenario.report().charts().forEach(chart -> chart.metrics()
-                .forEach(metric -> named.putIfAbsent(metric, "\"report.charts\"")));
+        scenario.report()
+                .charts()
+                .forEach(chart -> chart.metrics().forEach(metric -> named.putIfAbsent(metric, "\"report.charts\"")));
         if (scenario.precision() != null) {
             named.putIfAbsent(scenario.precision().metric(), "\"replications\"");
         }

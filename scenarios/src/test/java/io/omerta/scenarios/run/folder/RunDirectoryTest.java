@@ -57,8 +57,8 @@ class RunDirectoryTest {
         }
 
         assertNotEquals(
-                RunDirectory.prepare(folder, scenario, one).lasting(""),
-                RunDirectory.prepare(folder, scenario, other).lasting(""));
+                RunDirectory.prepare(folder, scenario, one).draft().toString().replaceFirst("[0-9]+$", ""),
+                RunDirectory.prepare(folder, scenario, other).draft().toString().replaceFirst("[0-9]+$", ""));
     }
 
     /** Drawing them takes a second, and says nothing of folders. */

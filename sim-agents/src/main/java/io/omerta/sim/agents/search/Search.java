@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,8 +102,7 @@ public final class Search {
     private void follow(Adviser adviser, Tries tries) {
         Map<String, List<String>> choices = new LinkedHashMap<>();
         spec.settings().forEach(setting -> choices.put(setting.key(), setting.values()));
-        SearchSpec.Objective objective = spec.objectives().get(0);
-        String aim = (objective.maximal() ? "Maximize " : "Minimize ") + objective.metric();
+        String aim = spec.objectives().get(0).aim().strip();
         for (int turn = 1; turn < spec.runs() && left > 0 && !tries.isComplete(); turn++) {
             Map<List<Integer>, Double> results = new LinkedHashMap<>();
             tried.keySet().forEach(point -> results.put(point.choices(), mean(point, 0)));
@@ -140,8 +140,7 @@ public final class Search {
         public @Nullable Double sample(Point point, int player) {
             int repetition = tried.getOrDefault(point, List.of()).size();
             return tryOnce(point, repetition)
-                    ? signed(
-                            tried.getOrDefault(point, List.of()).get(repetition).get(player), player)
+                    ? spec.worth(tried.getOrDefault(point, List.of()).get(repetition), player)
                     : null;
         }
     }
@@ -157,14 +156,14 @@ public final class Search {
         return true;
     }
 
-    private double signed(double metric, int player) {
-        // What was not observed is worth less than everything else.
-        double value = spec.objectives().get(player).maximal() ? metric : -metric;
-        return Double.isNaN(value) ? Double.NEGATIVE_INFINITY : value;
+    private double worth(Point point, int player) {
+        return spec.worth(means(point), player);
     }
 
-    private double worth(Point point, int player) {
-        return signed(mean(point, player), player);
+    private List<Double> means(Point point) {
+        return IntStream.range(0, spec.objectives().size())
+                .mapToObj(objective -> mean(point, objective))
+                .toList();
     }
 
     private double mean(Point point, int player) {
@@ -179,8 +178,7 @@ public final class Search {
         for (int i = 0; i < spec.settings().size(); i++) {
             int choice = point.choices().get(i);
             if (choice > 0) {
-                SearchSpec.Setting setting = spec.settings().get(i);
-                changes.put(setting.key(), setting.values().get(choice));
+                changes.putAll(spec.settings().get(i).changes(choice));
             }
         }
         return changes;
@@ -214,11 +212,9 @@ public final class Search {
     }
 
     private Trial trial(Point point) {
-        List<Double> metrics = new ArrayList<>();
-        for (int player = 0; player < spec.objectives().size(); player++) {
-            metrics.add(mean(point, player));
-        }
         return new Trial(
-                changes(point), metrics, tried.getOrDefault(point, List.of()).size());
+                changes(point),
+                means(point),
+                tried.getOrDefault(point, List.of()).size());
     }
 }

@@ -212,6 +212,22 @@ public enum SearchMethod {
             }
             return null;
         }
+    },
+
+    /**
+     * Pattern search: takes a step up or down in each setting where that is better, repeats a move that has helped, and halves
+     * the steps when none does. For ranges, whose values have an order. What is left of the budget goes into random beginnings.
+     */
+    PATTERN {
+        @Override
+        public @Nullable Point search(
+                SearchSpace space, List<Integer> players, Experiment experiment, RandomStream stream) {
+            Point from = space.first();
+            while (!experiment.isComplete() && new PatternSearch(space, experiment, from).ascend()) {
+                from = space.random(stream);
+            }
+            return null;
+        }
     };
 
     /** Settings that one step of climbing changes, on average. */
