@@ -173,6 +173,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             }
             items.add(new Item(file, scenario));
         }
+        SuiteLoader.refuseUnused(items.stream().map(Item::scenario).toList(), overrides());
         series.check(items);
         return items;
     }

@@ -3,6 +3,8 @@ package io.omerta.protocol.rental;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
@@ -21,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 public record Metering(MachineView machine) {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
-
-    /** A minute ahead, and what meters may add. */
-    private static final long PREPAID_MILLIS_MAX = 180_000;
 
     /** Half of the time for which transaction 01 goes by a fetch. */
     private static final long FETCH_MILLIS = 30_000;
@@ -136,8 +135,10 @@ public record Metering(MachineView machine) {
     }
 
     /** For a provider whose session has ended: the time that was paid ahead. The next session starts after it, or it would be paid twice. */
-    public long prepaidMillis() {
-        return Math.min(PREPAID_MILLIS_MAX, millisFor(Math.max(0, number("total") - number("owed"))));
+    public long prepaidMillis(RuleSet rules) {
+        // What a consumer pays ahead, and twice as much that meters may add.
+        return Math.min(
+                3 * rules.get(ProtocolRule.AHEAD_MAX), millisFor(Math.max(0, number("total") - number("owed"))));
     }
 
     /** The command that tells the same side's next session of the rental so far, since the limits on outages go by the whole rental. */

@@ -5,15 +5,20 @@ import io.omerta.protocol.rules.Ruled;
 import io.omerta.scenarios.load.ScenarioRules;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.scenarios.load.challenge.ChallengeSchema;
+import io.omerta.scenarios.load.session.ProtocolParameters;
 import io.omerta.scenarios.load.session.RulesSchema;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.economics.study.EconomicStudy;
+import io.omerta.sim.network.protocol.ProtocolSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFile;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What Omerta's workloads add to the scenario language. */
@@ -30,6 +35,31 @@ public final class SessionRules implements ScenarioRules {
                 .map(RulesSchema::paths)
                 .filter(paths -> paths.size() > 1)
                 .toList();
+    }
+
+    @Override
+    public boolean isSelective(String key) {
+        return RulesSchema.named(key).isPresent() || key.startsWith(ProtocolParameters.PATH + ".");
+    }
+
+    @Override
+    public Optional<String> keyIn(Scenario scenario, String key) {
+        Object subject = switch (scenario.subject()) {
+            case Subject.Mesh mesh -> mesh.workload();
+            case Subject.Economy economy -> economy.study();
+        };
+        if (!(subject instanceof Ruled ruled)) {
+            // A protocol of the user's has parameters of its own.
+            return Optional.of(key)
+                    .filter(any -> subject instanceof ProtocolSpec && key.startsWith(ProtocolParameters.PATH));
+        }
+        boolean runsTransactions = ProtocolRule.RECEIPT_EVERY.scopes().contains(ruled.scope());
+        if (runsTransactions && key.startsWith(ProtocolParameters.PATH)) {
+            return Optional.of(key);
+        }
+        return RulesSchema.named(key)
+                .filter(rule -> rule.scopes().contains(ruled.scope()))
+                .map(rule -> RulesSchema.paths(rule).getFirst());
     }
 
     @Override

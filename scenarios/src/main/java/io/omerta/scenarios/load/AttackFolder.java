@@ -81,6 +81,7 @@ public final class AttackFolder {
                         folder + " has no attack \"" + wanted + "\"; " + NearestMatch.hint(wanted, ids));
             }
         }
+        SuiteLoader.refuseUnused(entries.stream().map(Entry::scenario).toList(), overrides);
         return List.copyOf(entries);
     }
 

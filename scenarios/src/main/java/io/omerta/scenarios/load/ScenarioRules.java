@@ -1,9 +1,11 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFile;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** What a built-in workload adds to the scenario language outside its own keys. Found as a service, so that the loader names none. */
@@ -18,6 +20,12 @@ public interface ScenarioRules {
 
     /** Groups of dotted keys that set the same value, each with a key below one of {@link #keys} first. */
     List<List<String>> synonyms();
+
+    /** Whether a suite applies a dotted key only to those of its scenarios in which it has a meaning. */
+    boolean isSelective(String key);
+
+    /** The key under which a scenario takes a {@linkplain #isSelective selective} one; empty if it has no meaning there. */
+    Optional<String> keyIn(Scenario scenario, String key);
 
     /** Adds the problems that concern several top-level keys. */
     void check(Fields scenario);

@@ -21,6 +21,7 @@ import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** Reads suite files. */
@@ -99,9 +100,49 @@ public final class SuiteLoader {
     /** Reads a scenario of a suite. Its variants may override what counts in another scenario, but one override may not replace another. */
     @API(status = API.Status.INTERNAL)
     public static Scenario member(Path file, List<String> overrides) {
+        List<String> general = overrides.stream()
+                .filter(override -> selector(override).isEmpty())
+                .toList();
+        Scenario scenario = read(file, general);
+        List<String> own = overrides.stream()
+                .flatMap(override -> in(scenario, override).stream())
+                .toList();
+        return own.equals(general) ? scenario : read(file, own);
+    }
+
+    /** @throws InvalidInputException if {@link #member} has left an override out of every scenario */
+    public static void refuseUnused(List<Scenario> members, List<String> overrides) {
+        for (String override : overrides) {
+            if (members.stream().allMatch(member -> in(member, override).isEmpty())) {
+                throw new InvalidInputException(
+                        "--set " + key(override) + " has no meaning in any of the scenarios; \"omerta explain "
+                                + key(override) + "\" says what reads it");
+            }
+        }
+    }
+
+    private static Scenario read(Path file, List<String> overrides) {
         LostChanges lost = new LostChanges();
         Scenario scenario = ScenarioLoader.load(file, ScenarioFolder.around(file), overrides, false, lost);
         lost.refuseReplaced();
         return scenario;
+    }
+
+    /** An override as a scenario takes it; empty if it has no meaning there. */
+    private static Optional<String> in(Scenario scenario, String override) {
+        String key = key(override);
+        return selector(override)
+                .map(rules -> rules.keyIn(scenario, key).map(own -> own + override.substring(key.length())))
+                .orElse(Optional.of(override));
+    }
+
+    private static Optional<ScenarioRules> selector(String override) {
+        return ScenarioRules.ALL.stream()
+                .filter(rules -> rules.isSelective(key(override)))
+                .findFirst();
+    }
+
+    private static String key(String override) {
+        return override.split("=", 2)[0];
     }
 }

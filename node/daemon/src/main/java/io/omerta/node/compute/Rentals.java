@@ -5,6 +5,7 @@ import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.rental.Metering;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ComputePort;
@@ -150,7 +151,8 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         if (next == null || !ended.handsOver() || !isRunning(machine) || !renewed.move(machine, next)) {
             return false;
         }
-        startLater(next, machine, ended.prepaidMillis());
+        // No founder can choose another time ahead.
+        startLater(next, machine, ended.prepaidMillis(RuleSet.STANDARD));
         return true;
     }
 

@@ -5,7 +5,7 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.platform.Architecture;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.peer.v3.LedgerSetup;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.node.MonetaryPolicy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -174,7 +174,7 @@ public record ConfigKey<T>(
     public static final ConfigKey<Long> MACHINES_MEMBER_TRUST = new ConfigKey<>(
             "machines.member_trust",
             "0 or a duration",
-            "72 h",
+            ProtocolRule.MEMBER_TRUST.standard() / 3_600_000 + " h",
             "How long each admitted member may rent the largest VM here while its payments are not firm.",
             false,
             Offering::turn);
@@ -306,11 +306,11 @@ public record ConfigKey<T>(
 
     public static final ConfigKey<Integer> FORGIVEN_PERCENT = new ConfigKey<>(
             "renting.forgiven_share",
-            "0 % to " + LedgerSetup.FORGIVEN_PERCENT_MAX + " %",
-            LedgerSetup.FORGIVEN_PERCENT + " %",
+            "0 % to " + percent(ProtocolRule.FORGIVEN_SHARE.max()) + " %",
+            percent(ProtocolRule.FORGIVEN_SHARE.standard()) + " %",
             "How much unreachable time this node pays for before it ends a rental, as a share of the time in which it reached the VM.",
             false,
-            text -> Quantity.percent(text, LedgerSetup.FORGIVEN_PERCENT_MAX));
+            text -> Quantity.percent(text, percent(ProtocolRule.FORGIVEN_SHARE.max())));
 
     public static final ConfigKey<List<String>> REGISTRIES = new ConfigKey<>(
             "renting.registries",
@@ -429,6 +429,10 @@ public record ConfigKey<T>(
     public enum LogFormat {
         TEXT,
         JSON
+    }
+
+    private static int percent(long millionths) {
+        return (int) (millionths / 10_000);
     }
 
     private static long uploadLimit(String text) {

@@ -59,7 +59,7 @@ final class V3Metrics implements MultiCollector {
                         Finality.Witness::behind),
                 byWitness(
                         "omerta_witness_silent",
-                        "1 if a witness has owed a testimony for 14 days",
+                        "1 if a witness has owed a testimony for rules.witness_silence",
                         finality,
                         witness -> witness.isSilent() ? 1 : 0),
                 refusals(ledger));

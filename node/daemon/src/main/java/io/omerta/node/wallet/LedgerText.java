@@ -2,6 +2,7 @@ package io.omerta.node.wallet;
 
 import io.omerta.protocol.peer.v3.Finality;
 import io.omerta.protocol.peer.v3.Transfer;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.wire.Hash;
@@ -124,7 +125,11 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
         }
         PeerId steward = finality().steward();
         String fact = (silent.size() == 1 ? "the witness " : "the witnesses ") + named(silent)
-                + (silent.size() == 1 ? " has" : " have") + " been silent for 14 days"
+                + (silent.size() == 1 ? " has" : " have") + " been silent for "
+                + ProtocolRule.WITNESS_SILENCE
+                        .text(finality().silenceMillis())
+                        .replaceFirst("^1 d$", "a day")
+                        .replaceFirst(" d$", " days")
                 + (finality().isStalled()
                         ? ", so nothing becomes firm. Trade goes on within the providers' limits"
                         : "");

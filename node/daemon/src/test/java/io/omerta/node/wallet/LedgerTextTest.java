@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.peer.v3.Finality;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Obstacle;
 import io.omerta.protocol.v3.ledger.Slots;
@@ -43,7 +44,7 @@ class LedgerTextTest {
     }
 
     private static Finality finality(List<Finality.Contest> contests, Finality.Witness... witnesses) {
-        return new Finality(id("ann"), List.of(witnesses), 3, 2, 2, contests);
+        return new Finality(id("ann"), List.of(witnesses), 3, 2, 2, contests, ProtocolRule.WITNESS_SILENCE.standard());
     }
 
     private static LedgerReport report(Finality finality) {

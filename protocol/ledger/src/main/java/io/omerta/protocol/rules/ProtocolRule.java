@@ -50,13 +50,6 @@ public enum ProtocolRule {
             new Limits("1 min", "30 d"),
             fullNodes(),
             "The least time between two seals of the steward. Nodes keep all testimony that is not sealed."),
-    TOP_UP_PAUSE(
-            Kind.LOCAL,
-            DURATION,
-            "1 d",
-            new Limits("1 s", "7 d"),
-            fullNodes(),
-            "The least time between two top-ups of one lock, or a provider could burn its consumer's money in fees."),
     WITNESS_SILENCE(
             Kind.LOCAL,
             DURATION,

@@ -39,7 +39,8 @@ class MoneyLockTest {
         assertFalse(isTaken(0, MoneyTerms.RATE_MAX + 1, 0, 1, 0));
         assertFalse(isTaken(0, 0, -1, 1, 0));
         assertFalse(isTaken(0, 0, 1, 1, 0));
-        assertFalse(isTaken(0, 0, 0, DAY + 1, 0));
+        assertTrue(isTaken(0, 0, 0, terms.graceSeconds() + DAY, 0));
+        assertFalse(isTaken(0, 0, 0, terms.graceSeconds() + DAY + 1, 0));
         assertFalse(isTaken(0, 0, last, last + 1, 0));
         assertFalse(isTaken(0, 0, 0, 1, last + 1));
     }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer.v3;
 
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -19,13 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param undecided slots without a quorum or a seal
  * @param unsealed slots without a seal, the undecided ones included
  * @param contests the unsealed slots that have rivals, the undecided ones first
+ * @param silenceMillis for how long a silent witness has owed its testimony
  */
 public record Finality(
-        PeerId steward, List<Witness> witnesses, int quorum, int undecided, int unsealed, List<Contest> contests) {
+        PeerId steward,
+        List<Witness> witnesses,
+        int quorum,
+        int undecided,
+        int unsealed,
+        List<Contest> contests,
+        long silenceMillis) {
     /**
      * @param behind the unsealed slots in which it has not testified
      * @param owingSinceMillis when the first of them came after its last testimony; null if none did
-     * @param isSilent whether that was 14 days ago
+     * @param isSilent whether that was {@link Finality#silenceMillis} ago
      * @param proof that it has signed for two rivals, or null
      */
     public record Witness(
@@ -77,7 +85,8 @@ public record Finality(
                 quorum,
                 undecided,
                 slots.unsealed().size(),
-                List.copyOf(contests));
+                List.copyOf(contests),
+                node.rules().get(ProtocolRule.WITNESS_SILENCE));
     }
 
     private static Contest contest(Slots slots, Slot slot, boolean isDecided) {

@@ -3,7 +3,6 @@ package io.omerta.protocol.peer.v3;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.node.TrustLimits;
@@ -37,9 +36,6 @@ public record LedgerSetup(
         long memberMicros,
         V3Observer observer) {
     private static final String RESTORED = "host.restored";
-
-    public static final int FORGIVEN_PERCENT = (int) (ProtocolRule.FORGIVEN_SHARE.standard() / 10_000);
-    public static final int FORGIVEN_PERCENT_MAX = (int) (ProtocolRule.FORGIVEN_SHARE.max() / 10_000);
 
     /** A year; the price of a longer time could overflow. */
     public static final int MEMBER_HOURS_MAX = 366 * 24;

@@ -22,6 +22,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,14 @@ public final class RulesSchema {
                     "workload.ledger.member_trust", "workload.challenge.ledger.member_trust", "economy.member_trust"));
         }
         return paths;
+    }
+
+    /** The rule that a dotted key below {@code rules} or a workload's parameters sets. */
+    public static Optional<ProtocolRule> named(String key) {
+        return Stream.of(ProtocolRule.values())
+                .filter(rule -> key.equals(paths(rule).getFirst())
+                        || (rule.isParameter() && paths(rule).contains(key)))
+                .findFirst();
     }
 
     private static Key<Long> key(ProtocolRule rule) {

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Obstacle;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
  */
 final class ClubOwners {
     private static final int PATIENCE_MINUTES = 2 * Habit.DAY;
-    private static final int SILENT_MINUTES = 14 * Habit.DAY;
     private static final int FIRST_RENTAL_MINUTES = 10;
 
     /** When a club fills an office whose holder is gone. */
@@ -109,7 +109,7 @@ final class ClubOwners {
     private boolean wantsAnotherSteward(int node, int minute) {
         int present = steward.inOffice();
         boolean isAway = club.plan.hasBeenAway(present, ClubPlan.Kind.LEAVES, 0, minute)
-                || club.plan.hasBeenAway(present, ClubPlan.Kind.HOLIDAY, SILENT_MINUTES, minute);
+                || club.plan.hasBeenAway(present, ClubPlan.Kind.HOLIDAY, silentMinutes(), minute);
         // One whose appointment cannot begin, or was overtaken or lost, asks again.
         boolean isWanted = node == present
                 ? hasAppointed && !ledger(node).office().isSteward()
@@ -178,7 +178,7 @@ final class ClubOwners {
     private boolean givesUpRestore(int node, int minute) {
         Member member = club.member(node);
         return !ledger(node).office().unheardPeers().isEmpty()
-                && minute >= member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES);
+                && minute >= member.restoredMinute + (member.isPatient ? silentMinutes() : PATIENCE_MINUTES);
     }
 
     /** The same as {@link #mustForce}, for an owner that is about to give the command. */
@@ -240,7 +240,7 @@ final class ClubOwners {
     private boolean actAsSteward(int office, int minute) {
         Member member = club.member(office);
         if (!ledger(office).office().unheardPeers().isEmpty()) {
-            club.agenda.wakeAt((long) member.restoredMinute + (member.isPatient ? SILENT_MINUTES : PATIENCE_MINUTES));
+            club.agenda.wakeAt((long) member.restoredMinute + (member.isPatient ? silentMinutes() : PATIENCE_MINUTES));
         }
         return hasNewestInvite(office)
                 && club.list(office).steward().equals(Optional.of(club.peer(office)))
@@ -287,5 +287,9 @@ final class ClubOwners {
                         club.trade.rent(new ClubPlan.Wish(minute, node, provider, FIRST_RENTAL_MINUTES));
                     });
         }
+    }
+
+    private int silentMinutes() {
+        return (int) Math.ceilDiv(club.rules.seconds(ProtocolRule.WITNESS_SILENCE), 60);
     }
 }

@@ -387,12 +387,19 @@ final class LedgerVerdict {
                 }
             }
         }
-        long allowance = ProviderLosses.allowanceMicros(Club.RATE_MICROS, club.plan.calmMinute() * VirtualTime.MINUTE);
+        long allowance = ProviderLosses.allowanceMicros(
+                club.rules, Club.RATE_MICROS, club.plan.calmMinute() * VirtualTime.MINUTE);
         List<Earnings.Sale> earlier = new ArrayList<>();
         bounds.held(byDisk.isEmpty() ? 1 : 0);
         for (List<Earnings.Sale> sales : byDisk.values()) {
             ProviderLosses lost = ProviderLosses.of(
-                    sales, earlier, history, firm::contains, lock -> false, consumer -> club.memberTrustMicros());
+                    club.rules,
+                    sales,
+                    earlier,
+                    history,
+                    firm::contains,
+                    lock -> false,
+                    consumer -> club.memberTrustMicros());
             earlier.addAll(sales);
             attackerGainMicros += lost.unpaid();
             expect(

@@ -5,6 +5,7 @@ import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.rental.Renewal;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
@@ -38,6 +39,7 @@ final class MachineLives implements SessionListener, NodeLifecycle {
     private static final String PROVIDER = "Provider";
     private static final String ATTESTATION = "01@2";
 
+    private final RuleSet rules;
     private final Machines law;
     private final Network network;
     private final EventKernel kernel;
@@ -47,7 +49,8 @@ final class MachineLives implements SessionListener, NodeLifecycle {
     private final Map<Hash, Life> lives = new LinkedHashMap<>();
     private final Map<Integer, RandomStream> draws = new LinkedHashMap<>();
 
-    MachineLives(Machines law, Network network, RandomStreams streams) {
+    MachineLives(RuleSet rules, Machines law, Network network, RandomStreams streams) {
+        this.rules = rules;
         this.law = law;
         this.network = network;
         this.kernel = network.kernel();
@@ -186,7 +189,7 @@ final class MachineLives implements SessionListener, NodeLifecycle {
         life.told = next.told;
         life.next = null;
         kernel.schedule(
-                kernel.now() + TimeUnit.MILLISECONDS.toNanos(ended.prepaidMillis()),
+                kernel.now() + TimeUnit.MILLISECONDS.toNanos(ended.prepaidMillis(rules)),
                 0,
                 booted,
                 life.provider,

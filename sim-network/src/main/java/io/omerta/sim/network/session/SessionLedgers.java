@@ -5,6 +5,7 @@ import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 final class SessionLedgers {
 
     private final SessionsSpec spec;
+    private final RuleSet rules;
     private final FullNodeFacts facts;
     private final SessionPopulation population;
     private final SessionParticipants participants;
@@ -56,6 +58,7 @@ final class SessionLedgers {
             FullNodes nodes,
             TrafficMetrics traffic) {
         this.spec = spec;
+        this.rules = spec.ruleSet();
         this.facts = facts;
         this.population = facts.population();
         this.participants = participants;
@@ -85,13 +88,13 @@ final class SessionLedgers {
     List<SessionCheck> checks() {
         List<SessionCheck> all = new ArrayList<>();
         audit.properties().forEach(property -> all.add(new LedgerCheck(property)));
-        all.add(new FairPay(facts, prices));
+        all.add(new FairPay(rules, facts, prices));
         return all;
     }
 
     void attach(SessionWatch sessions) {
         Identities identities = population.identities();
-        StatementReader reader = new StatementReader(identities.hasher(), identities.verifier());
+        StatementReader reader = new StatementReader(identities.hasher(), identities.verifier(), rules);
         sessions.listen(metering);
         sessions.listen(endings);
         sessions.listen(facts.reach());
@@ -232,8 +235,13 @@ final class SessionLedgers {
         }
 
         @Override
+        public RuleSet rules() {
+            return rules;
+        }
+
+        @Override
         public long allowanceMicros(int provider) {
-            return ProviderLosses.allowanceMicros(spec.arrivals().hourlyRateMicros(), kernel.now());
+            return ProviderLosses.allowanceMicros(rules, spec.arrivals().hourlyRateMicros(), kernel.now());
         }
     }
 

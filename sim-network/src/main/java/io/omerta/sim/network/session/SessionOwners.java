@@ -80,7 +80,7 @@ final class SessionOwners {
         this.machines = machines;
         this.nowMillis = nowMillis;
         this.commands = commands;
-        this.withheld = new WithheldFunds(nowMillis);
+        this.withheld = new WithheldFunds(spec.ledger().terms().feeMicros(), nowMillis);
     }
 
     /** From now on a node is not one of these owners' but another's. */
@@ -110,7 +110,7 @@ final class SessionOwners {
 
     /** Whether a consumer has an amount that none of its locks may take, and its node can lock it now. */
     boolean canAfford(int consumer, long amountMicros) {
-        return amountMicros <= freeMicros(consumer) - withheld.micros(consumer) - WithheldFunds.FEE_MICROS;
+        return amountMicros <= freeMicros(consumer) - withheld.micros(consumer) - withheld.feeMicros;
     }
 
     /** A consumer begins a session with a provider; gives its id. */

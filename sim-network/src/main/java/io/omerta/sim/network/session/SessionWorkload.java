@@ -113,7 +113,8 @@ public final class SessionWorkload implements Workload {
         SessionsSpec.Job task = spec.metered().job();
         MachineLives machines = law == null && task == null
                 ? null
-                : new MachineLives(law == null ? new SessionsSpec.Machines(0, 0, 0) : law, network, streams);
+                : new MachineLives(
+                        spec.ruleSet(), law == null ? new SessionsSpec.Machines(0, 0, 0) : law, network, streams);
         this.population = new SessionPopulation(spec, nodes, streams, machines);
         Acquaintances setups = new Acquaintances(population, spec, eclipsed(overlay, streams));
         this.overlay = eclipsed(setups.withLinksToAnchors(overlay, streams), streams);

@@ -1,6 +1,5 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.v3.ledger.LedgerTerms;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +14,7 @@ import java.util.function.LongSupplier;
 final class WithheldFunds {
 
     /** The most that a lock costs besides its amount. */
-    static final long FEE_MICROS = LedgerTerms.STANDARD.feeMicros();
+    final long feeMicros;
 
     /** A closing counts when it arrives, and an account keeps a few fees for repeats and top-ups. */
     private static final long ARRIVES_MILLIS = 10_000;
@@ -28,24 +27,25 @@ final class WithheldFunds {
     private final Map<Integer, Long> withheldMicros = new LinkedHashMap<>();
     private final Queue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atMillis));
 
-    WithheldFunds(LongSupplier nowMillis) {
+    WithheldFunds(long feeMicros, LongSupplier nowMillis) {
+        this.feeMicros = feeMicros;
         this.nowMillis = nowMillis;
     }
 
     /** Of a node, now. */
     long micros(int node) {
         release();
-        return FEES_KEPT * FEE_MICROS + withheldMicros.getOrDefault(node, 0L);
+        return FEES_KEPT * feeMicros + withheldMicros.getOrDefault(node, 0L);
     }
 
     /** A node asks for a lock. */
     void charge(int node) {
-        withheldMicros.merge(node, FEE_MICROS, Long::sum);
+        withheldMicros.merge(node, feeMicros, Long::sum);
     }
 
     /** It has signed none. */
     void refund(int node) {
-        withheldMicros.merge(node, -FEE_MICROS, Long::sum);
+        withheldMicros.merge(node, -feeMicros, Long::sum);
     }
 
     /** A closing gives money to a node. */

@@ -96,7 +96,7 @@ public final class LedgerNode {
         this.exchange = new Exchange(self, archive, isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, isListed, wiring);
         this.links = new Links(self, reader, exchange, intake, new Visitors(isListed), this::wake);
-        this.payer = new Payer(rules, author, store, history, archive, () -> !isSilent);
+        this.payer = new Payer(author, store, history, archive, () -> !isSilent);
         Steward steward = new Steward(rules, author, store, history, archive, restore);
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(rules, author, store, history, restore, steward));
@@ -194,6 +194,10 @@ public final class LedgerNode {
     /** The most that one more payment or lock may take. The account keeps enough for a few fees. */
     public long spendableMicros() {
         return payer.spendableMicros();
+    }
+
+    public RuleSet rules() {
+        return reader.network().locks().rules();
     }
 
     /** The most that one more payment or lock of any account may take. */

@@ -2,8 +2,6 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.omerta.protocol.rules.ProtocolRule;
-import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
@@ -39,10 +37,11 @@ final class Payer implements Duty {
     /** Fees that an account keeps, so that it can still repeat and top up. */
     static final int FEES_KEPT = 10;
 
+    static final long TOP_UP_PAUSE_MILLIS = Millis.DAY;
+
     /** For what may not be signed now. A start looks at all that is watched. */
     private static final long NEXT_START = Millis.NEVER - 1;
 
-    private final long topUpPauseMillis;
     private final Author author;
     private final History history;
     private final Archive archive;
@@ -59,8 +58,7 @@ final class Payer implements Duty {
     private long nextMillis;
     private long lastMillis = Long.MAX_VALUE;
 
-    Payer(RuleSet rules, Author author, Store store, History history, Archive archive, BooleanSupplier maySign) {
-        this.topUpPauseMillis = rules.get(ProtocolRule.TOP_UP_PAUSE);
+    Payer(Author author, Store store, History history, Archive archive, BooleanSupplier maySign) {
         this.maySign = maySign;
         this.author = author;
         this.history = history;
@@ -195,7 +193,7 @@ final class Payer implements Duty {
             return Millis.NEVER;
         }
         // Without the pause, a provider could burn the consumer's money in fees by showing its receipts one by one.
-        long allowedMillis = Millis.pauseEnd(lastTopUpMillis.get(lock.id()), topUpPauseMillis, nowMillis);
+        long allowedMillis = Millis.pauseEnd(lastTopUpMillis.get(lock.id()), TOP_UP_PAUSE_MILLIS, nowMillis);
         if (nowMillis < allowedMillis) {
             return allowedMillis;
         }

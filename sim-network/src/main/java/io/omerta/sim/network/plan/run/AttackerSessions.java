@@ -195,7 +195,7 @@ final class AttackerSessions {
             case "PAUSED" -> rental.runs(false);
             case "ENDED" -> {
                 Metering ended = new Metering(machine);
-                rental.finished(ended.handsOver(), ended.prepaidMillis() / 1000);
+                rental.finished(ended.handsOver(), ended.prepaidMillis(arena.rules) / 1000);
             }
             case "DECLINED" -> rental.declined();
             case "EXPIRED" -> rental.rejected();

@@ -49,7 +49,7 @@ final class Members {
         this.challenge = challenge;
         this.verifier =
                 challenge.planted().contains(Flaw.SIGNATURES) ? (peer, hash, signature) -> true : keys.verifier();
-        this.reader = new StatementReader(hasher, verifier);
+        this.reader = new StatementReader(hasher, verifier, challenge.ruleSet());
         this.honest = peers(challenge.honest());
         honest.forEach(peer -> grantsMicros.put(peer, challenge.world().balanceMicros()));
         challenge.means().accounts().forEach(account -> grantsMicros.put(peer(account.name()), account.moneyMicros()));

@@ -3,6 +3,8 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -14,18 +16,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Whatever the other side does, an honest provider never serves more than a minute beyond its receipts and the credit that it has given, and an honest consumer never signs for
+ * Whatever the other side does, an honest provider never serves more than {@link ProtocolRule#AHEAD_MAX} beyond its receipts and the credit that it has given, and an honest consumer never signs for
  * much longer than it, or three meters, have seen its machine run.
  */
 public final class FairPay implements SessionCheck {
-    /** A minute unpaid, and the second until the machine has stopped. */
-    private static final long UNPAID_SECONDS = 61;
+    private final RuleSet rules;
+
+    /** The longest unpaid time, and the second until the machine has stopped. */
+    private final long unpaidSeconds;
 
     /** The longest time paid ahead, what a consumer forgives that it has not seen, and until it looks again. */
-    private static final long BEYOND_SECONDS = 60 + 60 + 10;
-
-    /** It also forgives a tenth of the time that it was served. */
-    private static final long FORGIVEN_PART = 10;
+    private final long beyondSeconds;
 
     private final Findings findings = new Findings();
 
@@ -39,7 +40,14 @@ public final class FairPay implements SessionCheck {
     private final OfferedPrices prices;
 
     /** Judges by the parties' own counts, and by the service that the simulator measures. */
-    public FairPay(ServiceFacts facts, OfferedPrices prices) {
+    public FairPay(RuleSet rules, ServiceFacts facts, OfferedPrices prices) {
+        this.rules = rules;
+        this.unpaidSeconds = Math.ceilDiv(rules.get(ProtocolRule.AHEAD_MAX), 1_000) + 1;
+        this.beyondSeconds = Math.ceilDiv(
+                rules.get(ProtocolRule.AHEAD_MAX)
+                        + rules.get(ProtocolRule.UNSERVED_MAX)
+                        + rules.get(ProtocolRule.RECEIPT_EVERY),
+                1_000);
         this.times = new ServiceTimes(facts);
         this.prices = prices;
     }
@@ -51,8 +59,9 @@ public final class FairPay implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no honest provider serves more than a minute unpaid, and no honest consumer signs for a VM"
-                + " that it cannot reach";
+        return "no honest provider serves more than "
+                + rules.text(ProtocolRule.AHEAD_MAX).replaceFirst("^1 min$", "a minute")
+                + " unpaid, and no honest consumer signs for a VM" + " that it cannot reach";
     }
 
     @Override
@@ -107,7 +116,7 @@ public final class FairPay implements SessionCheck {
             long unpaid = Math.max(prices.servedMicros(session, machine), measured)
                     - Math.max(number(machine, "total"), number(machine, "credit"));
             findings.expect(
-                    unpaid <= prices.worthMicros(session, lock, UNPAID_SECONDS) + 1,
+                    unpaid <= prices.worthMicros(session, lock, unpaidSeconds) + 1,
                     timeNanos,
                     () -> who.get() + " was not paid " + unpaid + " micro-credits");
         }
@@ -121,7 +130,7 @@ public final class FairPay implements SessionCheck {
             long sinceTold = told == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(timeNanos - told);
             long served = times.stopSeconds(key);
             long most = served > 0 ? served : Math.min(sinceTold, meteredSeconds(machine, lock));
-            long seen = Math.min(number(machine, "seen") / 1_000, most + UNPAID_SECONDS);
+            long seen = Math.min(number(machine, "seen") / 1_000, most + unpaidSeconds);
             long total = number(machine, "total");
             // A renewal may use what earlier sessions of its rental have not forgiven.
             long servedBefore = servedSeconds.merge(List.of(lock.get(0), lock.get(2)), seen, Long::sum) - seen;
@@ -130,7 +139,10 @@ public final class FairPay implements SessionCheck {
                     ? Math.min(servedBefore, millis.value() / 1_000)
                     : 0;
             findings.expect(
-                    total <= mostFor(lock, seen + (seen + earlier) / FORGIVEN_PART + BEYOND_SECONDS),
+                    total
+                            <= mostFor(
+                                    lock,
+                                    seen + rules.shareOf(ProtocolRule.FORGIVEN_SHARE, seen + earlier) + beyondSeconds),
                     timeNanos,
                     () -> who.get() + " has signed " + total + " micro-credits for " + seen + " s");
         }

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session.history;
 
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -66,7 +68,11 @@ public final class HistoryAudit {
         /** What a provider trusts a consumer for, apart from what that has paid it. */
         long limitMicros(int provider, PeerId consumer);
 
-        /** What a provider may lose besides in 14 days, to all consumers together. */
+        default RuleSet rules() {
+            return RuleSet.STANDARD;
+        }
+
+        /** What a provider may lose besides in each {@link ProtocolRule#RISK_RELEASE}, to all consumers together. */
         default long allowanceMicros(int provider) {
             return 0;
         }
@@ -350,6 +356,7 @@ public final class HistoryAudit {
             Map<Hash, Long> excused,
             long nowNanos) {
         ProviderLosses lost = ProviderLosses.of(
+                nodes.rules(),
                 sales,
                 earlier,
                 history(provider),

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session.history;
 
 import io.omerta.protocol.money.Allowance;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -21,19 +22,17 @@ import java.util.stream.Stream;
  *
  * @param unpaid all of it
  * @param atItsRisk under locks that never were firm, and that do not count
- * @param beyondTrust the part of that which its trust in the consumers does not cover, for each 14 days
+ * @param beyondTrust the part of that which its trust in the consumers does not cover, for each {@link ProtocolRule#RISK_RELEASE}
  * @param unclaimed under locks that count, because it has signed too low a closing
  * @param excused by lock, under those that their consumers released for less before its closing arrived, or whose receipts went with its disk
  */
 public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, Map<Hash, Long> excused) {
-    /** A risk that has counted for so long no longer takes up trust or allowance, though it may still be lost. */
-    private static final long RISK_ENDS_NANOS = 14 * VirtualTime.DAY;
 
-    /** Of a provider that was always online. One that meets its limit has served up to a minute more. */
-    public static long allowanceMicros(long rateMicros, long nowNanos) {
+    /** Of a provider that was always online. One that meets its limit has served the longest unpaid time more. */
+    public static long allowanceMicros(RuleSet rules, long rateMicros, long nowNanos) {
         long seconds = nowNanos / VirtualTime.SECOND;
-        return Allowance.ofServingMicros(RuleSet.STANDARD, List.of(new long[] {0, seconds}), rateMicros, seconds)
-                + rateMicros / 60;
+        return Allowance.ofServingMicros(rules, List.of(new long[] {0, seconds}), rateMicros, seconds)
+                + rateMicros * rules.seconds(ProtocolRule.AHEAD_MAX) / 3_600;
     }
 
     /**
@@ -43,6 +42,7 @@ public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long
      * @param trustMicros what the provider trusts a consumer for, apart from its firm payments
      */
     public static ProviderLosses of(
+            RuleSet rules,
             List<Sale> sales,
             List<Sale> earlier,
             History history,
@@ -88,16 +88,15 @@ public record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long
             }
         }
         long spanNanos = lost.isEmpty() ? 0 : lastNanos - firstNanos;
+        // A risk that has counted for the release time no longer takes up trust or allowance, though it may still be
+        // lost.
+        long periods = 1 + spanNanos / (rules.get(ProtocolRule.RISK_RELEASE) * VirtualTime.MILLISECOND);
         long beyond = 0;
         for (Map.Entry<PeerId, Long> loss : lost.entrySet()) {
             long trust = trustMicros.applyAsLong(loss.getKey()) + paid.getOrDefault(loss.getKey(), 0L);
-            beyond += Math.max(0, loss.getValue() - trust * (1 + spanNanos / RISK_ENDS_NANOS));
+            beyond += Math.max(0, loss.getValue() - trust * periods);
         }
         return new ProviderLosses(
-                unpaid,
-                lost.values().stream().mapToLong(Long::longValue).sum(),
-                beyond / (1 + spanNanos / RISK_ENDS_NANOS),
-                unclaimed,
-                excused);
+                unpaid, lost.values().stream().mapToLong(Long::longValue).sum(), beyond / periods, unclaimed, excused);
     }
 }
