@@ -84,9 +84,7 @@ class TradersIT {
     }
 
     private Path economy(int days, String decides, String more) throws IOException {
-        return Files.writeString(
-                folder.resolve("market.yaml"),
-                """
+        return Files.writeString(folder.resolve("market.yaml"), """
                 schema_version: 3
                 name: market
                 replications: 1
@@ -98,8 +96,7 @@ class TradersIT {
                     - {name: members, count: 30, buys: {per_day: 0.1, hours: 4}, sells: {price: 2 cr}, decides: {type: node}}
                     - {name: insiders, count: 20, buys: {per_day: 0.1}, sells: {price: 2 cr, machines: 4}, decides: {%s}}
                 %s
-                """
-                        .formatted(days, decides, more));
+                """.formatted(days, decides, more));
     }
 
     private Path withModel(int days, String keys) throws IOException {
@@ -190,9 +187,7 @@ class TradersIT {
 
     @Test
     void falseComplaintsReachTheirVictims() throws IOException {
-        Files.writeString(
-                folder.resolve("victims.py"),
-                """
+        Files.writeString(folder.resolve("victims.py"), """
                 from omerta.sim import steer
                 steer(lambda figures: {"price_percent": 100, "notes": f"accused {figures['members_accused']}"})
                 """);
@@ -239,6 +234,81 @@ class TradersIT {
         assertNotEquals(value(recorded, "trace"), trace(150, "type: schedule, attacker: true"));
     }
 
+    /** Six cheap sellers drain the members, and newcomers arrive faster than the policy may admit them. */
+    private Path withPolicy(String decides) throws IOException {
+        return Files.writeString(folder.resolve("policy.yaml"), """
+        schema_version: 3
+        name: policy
+        replications: 1
+        economy:
+          type: nodes
+          days: 90
+          policy: {decides: {%s}}
+          groups:
+            - {name: members, count: 12, grows_to: 30, buys: {per_day: 0.3, hours: 20}, sells: {}, decides: {type: node}}
+            - {name: savers, count: 6, sells: {price: 0.1 cr, machines: 4}, decides: {type: steady}}
+        %s
+        """.formatted(
+                        decides, decides.contains("llm") ? "agents: {conversations: {cassette: answers.jsonl}}" : ""));
+    }
+
+    @Test
+    void aModelAsThePolicyIsBoundedAndReplayedWithoutIt() throws IOException {
+        answer(
+                "policy",
+                ", \"raise_percent\": 5, \"growth_percent\": 0, \"notes\": \"easy\"",
+                ", \"raise_percent\": 11",
+                ", \"raise_percent\": 0");
+        Path scenario =
+                withPolicy("type: llm, goal: Serve all., api: openai, structured_output: true, model: m, base_url: \""
+                        + address() + "\"");
+
+        String recorded = omerta(0, "run " + scenario + RECORD);
+        server.stop(0);
+        String replayed = omerta(0, "run " + scenario);
+
+        assertEquals(value(recorded, "trace"), value(replayed, "trace"));
+        assertEquals(320 * 1.05 * 1.05, metric(replayed, "policy.grant"), 1e-6);
+        assertHas(replayed, "the monetary policy kept its strategy");
+        assertHas(requests.get(2).at("/messages/1/content").asText(), "easy", "from 0 to 10; this is 11", "median_cr");
+    }
+
+    @Test
+    void aProgramSeesEnoughToBeTheRule() throws IOException {
+        Files.writeString(folder.resolve("policy.py"), """
+        from omerta.sim import steer
+
+        def decide(figures):
+            share, bounds = figures["median_cr"] / figures["grant_cr"], figures["bounds"]
+            return {"raise_percent": bounds["raise_percent"] if share < 0.5 else 0,
+                    "growth_percent": 0 if share > 1.25 else bounds["growth_percent"]}
+
+        steer(decide)
+        """);
+        String slump = " --set economy.groups[1].sells.price=0.5cr --set economy.groups[0].decides.pricing=fixed";
+        String rule = omerta(0, "run " + withPolicy("type: node") + slump);
+        String program =
+                omerta(0, "run " + withPolicy("type: program, command: [python3, policy.py], every: 1 d") + slump);
+
+        assertTrue(metric(rule, "policy.raises") > 0 && metric(rule, "policy.waiting") > 0, rule);
+        assertEquals(value(rule, "trace"), value(program, "trace"));
+        try (Stream<Path> kept = Files.walk(file(program, "index.html").getParent())) {
+            assertTrue(kept.anyMatch(path -> path.endsWith("policy.py")));
+        }
+    }
+
+    @Test
+    void aPolicyThatNeverDecidesIsInconclusive() throws IOException {
+        Files.writeString(
+                folder.resolve("policy.py"),
+                "import sys\nfor line in sys.stdin: print('{\"grant\": 1}', flush=True)\n");
+
+        assertHas(
+                omerta(2, "run " + withPolicy("type: program, command: [python3, policy.py]")),
+                "it never decided",
+                "unknown key \"grant\"");
+    }
+
     @Test
     void aSpentBudgetOrAMissingRecordingIsInconclusive() throws IOException {
         answer("strategy", ", " + FAIL);
@@ -260,12 +330,7 @@ class TradersIT {
 
     @Test
     void aProgramThatHangsOrFailsIsStartedAgainWithItsNotes() throws IOException {
-        String output = omerta(
-                2,
-                "run "
-                        + withProgram(
-                                150,
-                                """
+        String output = omerta(2, "run " + withProgram(150, """
                                 import time
                                 from omerta.sim import steer
                                 def decide(figures):
@@ -307,8 +372,7 @@ class TradersIT {
                 "'json.dumps({\"debug\": 1})' | answer | never decided"
             })
     void aSecondLineHasTheSameEffectWheneverItComes(String first, String second, String cause) throws IOException {
-        String source =
-                """
+        String source = """
                 import json, sys, time
                 for line in sys.stdin:
                     answer = json.dumps({"price_percent": 1 + json.loads(line)["day"]})
@@ -329,8 +393,7 @@ class TradersIT {
 
     @Test
     void aProgramMayAnswerWithTheNumbersOfAnArrayLibrary() throws IOException {
-        String source =
-                """
+        String source = """
                 from omerta.sim import steer
                 class Int64:
                     def tolist(self): return 77
@@ -372,9 +435,7 @@ class TradersIT {
 
     @Test
     void aHarmlessPlanDoesNotWinByChance() throws IOException {
-        Path scenario = Files.writeString(
-                folder.resolve("flaky.yaml"),
-                """
+        Path scenario = Files.writeString(folder.resolve("flaky.yaml"), """
                 schema_version: 3
                 economy:
                   type: nodes
@@ -404,9 +465,7 @@ class TradersIT {
 
     @Test
     void aPlanThatSpoilsItsRunIsNotHiddenBehindTheOthers() throws IOException {
-        Files.writeString(
-                folder.resolve("shy.py"),
-                """
+        Files.writeString(folder.resolve("shy.py"), """
                 from omerta.sim import steer
                 steer(lambda figures: {"price_percent": 100} if figures["day"] and figures["other_lowest_cr"] > 1 else {})
                 """);
@@ -482,9 +541,7 @@ class TradersIT {
 
     @Test
     void tradersOfDifferentGroupsShareStatementsWithinOneReplication() throws IOException {
-        Files.writeString(
-                folder.resolve("Rumours.java"),
-                """
+        Files.writeString(folder.resolve("Rumours.java"), """
                 import io.omerta.sim.economics.nodes.api.*;
                 import io.omerta.sim.schema.UnionSchema.Kind;
                 import java.util.List;
@@ -514,9 +571,7 @@ class TradersIT {
                     }
                 }
                 """);
-        Path scenario = Files.writeString(
-                folder.resolve("rumours.yaml"),
-                """
+        Path scenario = Files.writeString(folder.resolve("rumours.yaml"), """
                 schema_version: 3
                 plugins: [Rumours.java]
                 replications: 2

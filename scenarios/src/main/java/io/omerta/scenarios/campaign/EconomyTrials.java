@@ -5,6 +5,7 @@ import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.trader.SteeredPolicy;
 import io.omerta.scenarios.trader.SteeredTrader;
 import io.omerta.scenarios.trader.StrategyJson;
 import io.omerta.sim.agents.llm.Json;
@@ -51,6 +52,11 @@ final class EconomyTrials {
                 throw new InvalidInputException(file + ": the group " + group.getKey()
                         + " asks a language model, which each plan would ask again; give it another trader with --set");
             }
+        }
+        if (study.policyMaker() instanceof SteeredPolicy.ByModel) {
+            throw new InvalidInputException(
+                    file
+                            + ": the monetary policy asks a language model, which each plan would ask again; set economy.policy.decides to {type: node}");
         }
         this.name = scenario.name();
         this.cancellation = cancellation;

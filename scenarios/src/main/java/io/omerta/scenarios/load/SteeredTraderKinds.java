@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Declares the traders {@code llm} and {@code program}. */
 public final class SteeredTraderKinds implements TraderKinds {
-    private static final Key<Integer> EVERY =
+    static final Key<Integer> EVERY =
             Key.withDefault("every", Days.atLeast(1), "30 d", "Time between two decisions; the first is on day 0.");
 
     @Override

@@ -86,10 +86,10 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
         return all(scenario).anyMatch(program -> !program.launch().files().isEmpty());
     }
 
-    /** That of its workload, or those of its traders or agents. */
+    /** That of its workload, or those of its traders, monetary policy or agents. */
     private static Stream<ProgramCommand> own(Scenario scenario) {
         if (scenario.subject() instanceof Subject.Economy economy && economy.study() instanceof TradingStudy study) {
-            return study.traders().values().stream()
+            return Stream.concat(study.traders().values().stream(), Stream.ofNullable(study.policyMaker()))
                     .filter(ProgramCommand.Owner.class::isInstance)
                     .map(trader -> ((ProgramCommand.Owner) trader).program());
         }

@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks a language model for each strategy. Cassettes hash these texts. */
 final class ModelPlanner implements Planner {
-    private static final int NOTES_MAX = 300;
-    private static final String RULES =
-            """
+    static final int NOTES_MAX = 300;
+    private static final String RULES = """
             You steer a group of members in a simulated peer-to-peer market. Members rent VMs from each other for credits (cr), \
             and use a cloud for dollars when no member serves them. Consumers prefer cheap providers, but avoid those that broke \
             a session off or that others complain about.
@@ -33,29 +32,35 @@ final class ModelPlanner implements Planner {
     private final String group;
     private final @Nullable ChatPort model;
     private final String system;
+    private final ChatTool tool;
     private long asked;
     private boolean wasLate;
 
     /** @param conversations null if they are off */
-    ModelPlanner(
-            SteeredTrader.ByModel trader, String group, boolean tellsRules, @Nullable Conversations conversations) {
-        this.mind = trader.mind();
+    ModelPlanner(LlmMind mind, String group, String system, ChatTool tool, @Nullable Conversations conversations) {
+        this.mind = mind;
         this.group = group;
         this.model = conversations == null ? null : CommonDialect.before(conversations.portWithDeadline(mind, group));
-        this.system = String.format(
+        this.system = system;
+        this.tool = tool;
+    }
+
+    /** What a trader is told. */
+    static String rules(SteeredTrader.ByModel trader, boolean tellsRules) {
+        return String.format(
                 Locale.ROOT,
                 RULES,
                 tellsRules ? ProtocolRules.V3 : "",
                 trader.everyDays(),
                 StrategyJson.explanation(),
                 NOTES_MAX,
-                mind.goal());
+                trader.mind().goal());
     }
 
     static ChatTool tool() {
         ObjectNode schema = StrategyJson.objectSchema();
         StrategyJson.requireSettings(schema);
-        StrategyJson.require(schema, Steering.NOTES, "string").put("maxLength", NOTES_MAX);
+        StrategyJson.require(schema, Answers.NOTES, "string").put("maxLength", NOTES_MAX);
         return new ChatTool("strategy", "Set the group's strategy until the next decision", schema);
     }
 
@@ -67,7 +72,7 @@ final class ModelPlanner implements Planner {
         }
         ChatReply reply = model.ask(
                 new ChatPort.Caller(group, asked++, 0),
-                new ChatRequest(mind.settings(), system, situation.toString(), List.of(tool())));
+                new ChatRequest(mind.settings(), system, situation.toString(), List.of(tool)));
         wasLate = reply.ending() == ChatReply.Ending.LATE;
         if (reply.ending() != ChatReply.Ending.CHOSE) {
             throw new StrategyJson.Illegal("the model " + reply.ending().words());

@@ -3,7 +3,7 @@ package io.omerta.scenarios.trader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** The model or program of one group in one replication. */
+/** The model or program of one group, or of the monetary policy, in one replication. */
 interface Planner extends AutoCloseable {
     /**
      * Its answer, which nobody has checked.

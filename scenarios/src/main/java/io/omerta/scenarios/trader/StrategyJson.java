@@ -101,9 +101,7 @@ public final class StrategyJson {
      * @param otherKey the one key that it may have besides, which the caller reads
      */
     public static Strategy read(JsonNode json, Strategy base, String otherKey) throws Illegal {
-        if (!json.isObject()) {
-            throw new Illegal("a strategy is a JSON object, such as {\"price_percent\": 90}; this is " + quoted(json));
-        }
+        requireObject(json, "{\"price_percent\": 90}");
         Strategy strategy = base;
         // Sorted, as a cassette stores them: a replay must meet the same mistake first.
         for (Map.Entry<String, JsonNode> entry :
@@ -113,15 +111,33 @@ public final class StrategyJson {
                 Setting setting = Setting.values()[index];
                 strategy = strategy.with(setting, read(setting, entry.getValue()));
             } else if (!entry.getKey().equals(otherKey)) {
-                String key = PeerText.plain(entry.getKey(), QUOTED_MAX);
-                throw new Illegal("unknown key \"" + key + "\"; "
-                        + NearestMatch.hint(
-                                key,
-                                Stream.concat(KEYS.stream(), Stream.of(otherKey))
-                                        .toList()));
+                throw unknown(
+                        entry.getKey(),
+                        Stream.concat(KEYS.stream(), Stream.of(otherKey)).toList());
             }
         }
         return strategy;
+    }
+
+    /** Refuses anything but an object with some of these keys. */
+    static void requireKeys(JsonNode json, String example, List<String> keys) throws Illegal {
+        requireObject(json, example);
+        for (String key : json.propertyStream().map(Map.Entry::getKey).sorted().toList()) {
+            if (!keys.contains(key)) {
+                throw unknown(key, keys);
+            }
+        }
+    }
+
+    private static void requireObject(JsonNode json, String example) throws Illegal {
+        if (!json.isObject()) {
+            throw new Illegal("a strategy is a JSON object, such as " + example + "; this is " + quoted(json));
+        }
+    }
+
+    private static Illegal unknown(String given, List<String> keys) {
+        String key = PeerText.plain(given, QUOTED_MAX);
+        return new Illegal("unknown key \"" + key + "\"; " + NearestMatch.hint(key, keys));
     }
 
     private static int read(Setting setting, JsonNode value) throws Illegal {

@@ -25,7 +25,7 @@ class LegalStrategiesTest {
         for (int i = 0; i < 1000; i++) {
             JsonNode answer =
                     model.ask(new ChatPort.Caller("group", i, 0), request).arguments();
-            strategies.add(StrategyJson.write(StrategyJson.read(answer, Strategy.HONEST, Steering.NOTES)));
+            strategies.add(StrategyJson.write(StrategyJson.read(answer, Strategy.HONEST, Answers.NOTES)));
         }
         assertTrue(strategies.size() > 900);
     }

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The member list, and the queue of those who wait for a place on it. */
 final class Admissions {
@@ -36,7 +37,11 @@ final class Admissions {
     private final ArrayDeque<Identity> waiting = new ArrayDeque<>();
     private final Set<PeerId> listed;
 
-    Admissions(Spec spec, Issuance issuance, Set<PeerId> listed) {
+    /** Whether a monetary policy says when newcomers are admitted. */
+    private final boolean isPaced;
+
+    Admissions(Spec spec, Issuance issuance, Set<PeerId> listed, boolean isPaced) {
+        this.isPaced = isPaced;
         this.spec = spec;
         this.issuance = issuance;
         this.listed = listed;
@@ -44,7 +49,10 @@ final class Admissions {
 
     /** @param isAccepted whether a steward's owner takes it for a real person */
     void joined(Identity identity, boolean isAccepted) {
-        if (isAccepted && waiting.isEmpty() && isDue(identity, identity.joinedDay)) {
+        if (isAccepted
+                && (identity.isFounder || !isPaced)
+                && waiting.isEmpty()
+                && isDue(identity, identity.joinedDay)) {
             admit(identity);
         } else if (isAccepted) {
             waiting.add(identity);
@@ -53,12 +61,29 @@ final class Admissions {
     }
 
     void day(int day) {
-        while (!waiting.isEmpty() && isDue(waiting.getFirst(), day)) {
+        while (!waiting.isEmpty() && (waiting.getFirst().isFounder || !isPaced) && isDue(waiting.getFirst(), day)) {
             Identity next = waiting.removeFirst();
             if (next.isOnline) {
                 admitAtOnce(next);
             }
         }
+    }
+
+    /** How many the owner has approved that are still there, and have a place on the list. */
+    int approved(int day) {
+        waiting.removeIf(identity -> !identity.isOnline);
+        return (int) waiting.stream()
+                .takeWhile(identity -> !identity.isFounder && day - identity.joinedDay >= spec.afterDays())
+                .limit(Math.max(0, spec.most() - listed.size()))
+                .count();
+    }
+
+    /** Lists the first of the {@link #approved}, and leaves their grants to the caller. */
+    List<Identity> release(int count) {
+        List<Identity> released =
+                Stream.generate(waiting::removeFirst).limit(count).toList();
+        released.forEach(this::admit);
+        return released;
     }
 
     /** Admits an identity that has joined, whoever else waits. */

@@ -29,7 +29,7 @@ final class CreditExchange {
             "keeps",
             QuantitySchema.moneyAtMost(MoneyTerms.AMOUNT_MAX),
             "160 cr",
-            "What a member with jobs keeps for them. It offers the rest, one lot a day; a member without jobs offers everything.");
+            "What a member with jobs keeps for them. It offers the rest, one lot a day; a member without jobs offers everything, and a data centre any number of lots a day.");
 
     static final SchemaNode<Spec> SCHEMA = ObjectSchema.of(
             "an exchange",
@@ -55,10 +55,9 @@ final class CreditExchange {
             if (member.group.isAttacker) {
                 continue;
             }
-            boolean hasJobs = member.jobsPerDay > 0;
-            if (hasJobs && member.holdingMicros < spec.lotMicros()) {
+            if (member.jobsPerDay > 0 && member.holdingMicros < spec.lotMicros()) {
                 buyers.add(member);
-            } else if (member.holdingMicros >= spec.lotMicros() + (hasJobs ? spec.keepsMicros() : 0)) {
+            } else if (hasLotToSell(member)) {
                 sellers.add(member);
             }
         }
@@ -71,6 +70,10 @@ final class CreditExchange {
         }
     }
 
+    private boolean hasLotToSell(Identity member) {
+        return member.holdingMicros >= spec.lotMicros() + (member.jobsPerDay > 0 ? spec.keepsMicros() : 0);
+    }
+
     private void fill(Identity buyer, List<Identity> sellers) {
         while (!sellers.isEmpty()) {
             Identity seller = draw(sellers);
@@ -80,6 +83,9 @@ final class CreditExchange {
                 seller.save(dollars);
                 buyer.save(-dollars);
                 buyer.group.add(Flow.EXCHANGED, dollars);
+                if (seller.group.spec.dataCentre() != null && hasLotToSell(seller)) {
+                    sellers.add(seller);
+                }
                 return;
             }
         }

@@ -71,8 +71,12 @@ final class Findings {
             group -> group.sells() != null,
             period -> period.stocks().medianPrice());
     private static final Measure MONEY = new Measure(
-            "money.per_member", "median money per member", "cr", Drawn.LEVEL, group -> true, period -> period.stocks()
-                    .medianCredits());
+            "money.per_member",
+            "median money per member",
+            "cr",
+            Drawn.LEVEL,
+            group -> true,
+            period -> period.stocks().medianCredits());
     private static final Measure ISSUED = new Measure(
             "money.issued", "money issued", "cr", Drawn.TOTAL, group -> true, period -> period.of(Flow.ISSUED));
     private static final Measure GINI = new Measure(
@@ -121,8 +125,13 @@ final class Findings {
                             * period.stocks().idleCredits()
                             / period.stocks().credits()),
             GINI,
-            new Measure("members", "members", "", Drawn.LEVEL, group -> !group.isAttacker(), period -> period.stocks()
-                    .members()),
+            new Measure(
+                    "members",
+                    "members",
+                    "",
+                    Drawn.LEVEL,
+                    group -> !group.isAttacker(),
+                    period -> period.stocks().members()),
             WAIT,
             new Measure(
                     "cloud.revenue",
@@ -140,6 +149,32 @@ final class Findings {
                     period -> period.of(Flow.SAVED) + period.of(Flow.DISCOUNT)),
             TAKEN);
 
+    /** Only for each group of data centres. */
+    private static final List<Measure> BOOKS = List.of(
+            books(
+                    "revenue",
+                    "dollars for credits sold, and cloud bills saved",
+                    "$",
+                    Drawn.TOTAL,
+                    period -> period.of(Flow.SAVED) + period.of(Flow.COSTS)),
+            books("costs", "running and capital costs", "$", Drawn.TOTAL, period -> period.of(Flow.COSTS)),
+            books("profit", "profit", "$", Drawn.TOTAL, period -> period.of(Flow.SAVED)),
+            books(
+                    "utilisation",
+                    "VM hours sold, of those owned",
+                    "%",
+                    Drawn.WINDOW,
+                    period -> 100 * period.per(Flow.SOLD_HOURS, Flow.OWNED_HOURS)),
+            books(
+                    "unsold",
+                    "credits not turned into dollars",
+                    "cr",
+                    Drawn.LEVEL,
+                    period -> period.stocks().credits()));
+
+    private static final List<Measure> OF_GROUPS =
+            Stream.concat(MEASURES.stream(), BOOKS.stream()).toList();
+
     private final List<Group> groups;
     private final History history;
     private final Track honest;
@@ -155,6 +190,10 @@ final class Findings {
 
     private static boolean buys(GroupSpec group) {
         return group.buys() != null && !group.isAttacker();
+    }
+
+    private static Measure books(String name, String label, String unit, Drawn drawn, ToDoubleFunction<Period> value) {
+        return new Measure("centre." + name, label, unit, drawn, group -> group.dataCentre() != null, value);
     }
 
     private static Measure share(String name, String label, Flow outcome) {
@@ -184,7 +223,7 @@ final class Findings {
         for (Group group : groups) {
             Period own = history.of(group).whole();
             String name = group.spec.name();
-            MEASURES.stream()
+            OF_GROUPS.stream()
                     .filter(measure -> measure.applies().test(group.spec))
                     .forEach(measure ->
                             add(measure, measure.name() + "." + name, measure.label() + " (" + name + ")", own));
@@ -365,7 +404,7 @@ final class Findings {
         panels.add(panel("demand-served", "", SERVED, List.of(curve("honest members", SERVED, honest))));
         panels.add(panel("price-median", "", PRICE, List.of(curve("honest members", PRICE, honest))));
         panels.add(panel("money-per-member", "", MONEY, List.of(curve("honest members", MONEY, honest))));
-        for (Measure measure : MEASURES) {
+        for (Measure measure : OF_GROUPS) {
             List<CurvePanel.Curve> curves = groups.stream()
                     .filter(group -> measure.applies().test(group.spec))
                     .map(group -> curve(group.spec.name(), measure, history.of(group)))

@@ -20,6 +20,7 @@ enum Flow {
     RENTED_HOURS,
     SOLD_HOURS,
     LOST_HOURS,
+    OWNED_HOURS,
 
     // Dollars.
     LIST_BILL,
@@ -27,6 +28,7 @@ enum Flow {
     DISCOUNT,
     SAVED,
     EXCHANGED,
+    COSTS,
 
     // Credits.
     ISSUED,

@@ -44,7 +44,8 @@ record GroupSpec(
             long enoughMicros,
             @Nullable Double enoughHours,
             Sampler available,
-            double breaks) {}
+            double breaks,
+            @Nullable DataCentre dataCentre) {}
 
     private static final Key<Sampler> PER_DAY = Key.withDefault(
             "per_day",
@@ -150,7 +151,7 @@ record GroupSpec(
             "sells",
             ObjectSchema.of(
                     "an offer",
-                    List.of(PRICE, SPREAD, MACHINES, ENOUGH, ENOUGH_HOURS, AVAILABLE, BREAKS),
+                    List.of(PRICE, SPREAD, MACHINES, ENOUGH, ENOUGH_HOURS, AVAILABLE, BREAKS, DataCentre.KEY),
                     fields -> new Sells(
                             fields.get(PRICE),
                             fields.get(SPREAD),
@@ -158,7 +159,8 @@ record GroupSpec(
                             Objects.requireNonNullElse(fields.find(ENOUGH), Long.MAX_VALUE),
                             fields.find(ENOUGH_HOURS),
                             fields.get(AVAILABLE),
-                            fields.get(BREAKS))),
+                            fields.get(BREAKS),
+                            fields.find(DataCentre.KEY))),
             "no VMs",
             "What each member offers.");
     private static final Key<TraderSpec> DECIDES = Key.withDefault(
@@ -195,11 +197,22 @@ record GroupSpec(
         if (group.sells != null && group.sells.enoughHours() != null && group.sells.enoughMicros() < Long.MAX_VALUE) {
             fields.problem(SELLS, "\"enough\" and \"enough_hours\" both say when to stop selling", "remove one");
         }
+        if (group.dataCentre() != null && group.isAttacker()) {
+            fields.problem(
+                    SELLS,
+                    "attackers do not use the exchange, so their data centre has no revenue",
+                    "remove \"data_centre\"");
+        }
         return group;
     }
 
     boolean isAttacker() {
         return trader.spec().attackDay() >= 0;
+    }
+
+    @Nullable
+    DataCentre dataCentre() {
+        return sells == null ? null : sells.dataCentre();
     }
 
     boolean isNode() {

@@ -1,5 +1,6 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.sim.economics.nodes.api.Account;
 import io.omerta.sim.economics.nodes.api.Issuer;
 import io.omerta.sim.economics.nodes.api.Supply;
@@ -18,12 +19,14 @@ final class Issuance implements Issuer {
     private final RandomStream random;
     private final List<Holder> stewards = new ArrayList<>();
     private Supply supply = new Supply() {};
+    private long grantMicros;
 
     Issuance(NodesStudy study, Ledger ledger, Neighbourhood neighbourhood, RandomStream random) {
         this.study = study;
         this.ledger = ledger;
         this.neighbourhood = neighbourhood;
         this.random = random;
+        this.grantMicros = study.supply().spec().grantMicros();
     }
 
     void start() {
@@ -37,6 +40,10 @@ final class Issuance implements Issuer {
 
     void admitted(Identity identity) {
         study.supply().run(ledger.day(), () -> supply.admitted(identity));
+        long raisedMicros = grantMicros - study.supply().spec().grantMicros();
+        if (raisedMicros > 0) {
+            mint(identity, raisedMicros);
+        }
     }
 
     boolean admits() {
@@ -47,8 +54,20 @@ final class Issuance implements Issuer {
         return study.supply().call(ledger.day(), supply::notices);
     }
 
+    /** The supply's, or what the monetary policy has raised it to. */
     long grantMicros() {
-        return study.supply().spec().grantMicros();
+        return grantMicros;
+    }
+
+    /** Signs a decision of the monetary policy. Each member gets what it lacks of this grant. */
+    void grant(List<Identity> members, long micros, PolicyNote note) {
+        grantMicros = micros;
+        for (Identity member : members) {
+            long lacking = Math.max(
+                    0, micros - ledger.history().ledger().account(member.id).grantMicros());
+            ledger.create(member, lacking, note);
+            issued(member, lacking);
+        }
     }
 
     void day() {

@@ -2,6 +2,7 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.peer.v3.Balances;
 import io.omerta.protocol.rules.RuleSet;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The accounts, the member list and the clock of an economy. It writes members' statements into one {@link History}, which every node
@@ -109,6 +111,11 @@ final class Ledger {
 
     /** Creates money: a founder's balance, a grant, or the reward of a control. */
     void create(Holder receiver, long micros) {
+        create(receiver, micros, null);
+    }
+
+    /** @param note of the monetary policy, if that has decided it */
+    void create(Holder receiver, long micros, @Nullable PolicyNote note) {
         if (micros < 0) {
             throw new Plugged.Refused("creates " + text(micros) + "; an amount is at least 0");
         }
@@ -116,8 +123,8 @@ final class Ledger {
             throw new BeyondLimit("the economy has more than 2^60 micro-credits; lower its balances or its supply");
         }
         createdMicros += micros;
-        if (micros > 0) { // only an admission creates money
-            stewardship.admit(receiver.id, history.ledger().account(receiver.id).grantMicros() + micros);
+        if (micros > 0 || note != null) { // only an admission creates money
+            stewardship.admit(receiver.id, history.ledger().account(receiver.id).grantMicros() + micros, note);
         }
         add(receiver, micros);
     }

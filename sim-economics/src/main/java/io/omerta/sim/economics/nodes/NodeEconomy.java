@@ -2,6 +2,7 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.sim.economics.nodes.api.PolicyMaker;
 import io.omerta.sim.economics.nodes.api.Team;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.economics.study.StepLoop;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One replication. Each day begins with shocks, arrivals, the money supply, the exchange and traders' decisions; jobs follow as events. */
@@ -49,6 +51,7 @@ final class NodeEconomy implements ReplicationModel {
     private final EventKernel kernel;
     private final List<Group> groups;
     private final @Nullable CreditExchange exchange;
+    private final @Nullable PolicyRun policy;
     private final boolean hasNodes;
     private final History history;
     private final EconomyReporting reporting;
@@ -63,7 +66,11 @@ final class NodeEconomy implements ReplicationModel {
     private boolean finished;
 
     NodeEconomy(
-            NodesStudy study, EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams) {
+            NodesStudy study,
+            EventKernel kernel,
+            RandomStreams streams,
+            BiFunction<String, TraderSpec, Team> teams,
+            PolicyMaker maker) {
         this.study = study;
         this.kernel = kernel;
         this.groups =
@@ -73,7 +80,10 @@ final class NodeEconomy implements ReplicationModel {
         this.cloud = new Cloud(study.cloud());
         this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules());
         this.issuance = new Issuance(study, ledger, neighbourhood, streams.stream("economy.supply"));
-        this.admissions = new Admissions(study.admission(), issuance, ledger.listed());
+        this.admissions = new Admissions(study.admission(), issuance, ledger.listed(), study.policy() != null);
+        this.policy = study.policy() == null
+                ? null
+                : new PolicyRun(study.policy().bounds(), maker, ledger, admissions, issuance);
         this.complaints = new ComplaintGossip(kernel, ledger, neighbourhood, admissions);
         this.prices = new HonestPrices(neighbourhood.members());
         this.hasNodes = study.hasNodes();
@@ -133,6 +143,9 @@ final class NodeEconomy implements ReplicationModel {
         }
         neighbourhood.day();
         admissions.day(day);
+        if (policy != null) {
+            policy.day(day);
+        }
         complaints.day();
         issuance.day();
         if (day == 0) {
@@ -157,7 +170,8 @@ final class NodeEconomy implements ReplicationModel {
     }
 
     private void strike(Group group, List<Shock> shocks, int day) {
-        double energyDollars = study.costs().energyDollars();
+        DataCentre centre = group.spec.dataCentre();
+        double energyDollars = centre == null ? study.costs().energyDollars() : centre.runningDollars();
         group.demandFactor = 1;
         group.spendsAll = false;
         for (Shock shock : shocks) {
@@ -177,7 +191,7 @@ final class NodeEconomy implements ReplicationModel {
                 }
             }
         }
-        group.hourCostDollars = energyDollars + study.costs().capitalDollars();
+        group.hourCostDollars = energyDollars + (centre == null ? study.costs().capitalDollars() : 0);
     }
 
     /** The steward admits identities of its own, which hand their grants to its accomplices in turn and leave the list again. */
@@ -199,9 +213,13 @@ final class NodeEconomy implements ReplicationModel {
     /** Draws today's outages and jobs. */
     private void prepare(Group group, double commonOutage) {
         GroupSpec.Buys buys = group.spec.buys();
+        DataCentre centre = group.spec.dataCentre();
         int members = 0;
         for (Identity person : group.people) {
             members += person.isOnline ? 1 : 0;
+            if (centre != null && person.isOnline) {
+                centre.ownForADay(person);
+            }
             boolean isUp = person.availability >= 1
                     || (person.outages.nextBernoulli(study.sharedOutages())
                                     ? commonOutage
@@ -322,6 +340,9 @@ final class NodeEconomy implements ReplicationModel {
     public List<Observation> observations() {
         List<Observation> all = new ArrayList<>(reporting.findings().observations(ledger.nowSeconds()));
         all.addAll(ledger.observations());
+        if (policy != null) {
+            all.addAll(policy.observations());
+        }
         return all;
     }
 
@@ -342,7 +363,9 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Records> records() {
-        return records;
+        return policy == null
+                ? records
+                : Stream.concat(records.stream(), Stream.of(policy.records())).toList();
     }
 
     @Override

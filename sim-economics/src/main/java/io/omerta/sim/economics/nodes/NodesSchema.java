@@ -8,6 +8,7 @@ import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.economics.nodes.api.Days;
 import io.omerta.sim.economics.nodes.api.SupplyKinds;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
+import io.omerta.sim.economics.nodes.supply.CreatedGrants;
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.StudyKinds;
 import io.omerta.sim.kernel.VirtualTime;
@@ -132,6 +133,12 @@ public final class NodesSchema implements StudyKinds {
     private static final Key<Admissions.Spec> ADMISSION =
             Key.withDefault("admission", Admissions.SCHEMA, "{}", "When newcomers get onto the member list.");
 
+    private static final Key<PolicySchema.Spec> POLICY = Key.optional(
+            "policy",
+            PolicySchema.SCHEMA,
+            "none: the grant stays, and whoever is approved is admitted at once",
+            "The steward's monetary policy, with its owner's bounds.");
+
     @Override
     public List<Kind<? extends EconomicStudy>> kinds() {
         return List.of(Kind.of(
@@ -154,6 +161,7 @@ public final class NodesSchema implements StudyKinds {
                         PREPAID,
                         SESSION,
                         ADMISSION,
+                        POLICY,
                         Detail.KEY),
                 NodesSchema::bind));
     }
@@ -180,7 +188,14 @@ public final class NodesSchema implements StudyKinds {
                 fields.get(NEIGHBOURS).intValue(),
                 fields.get(SHARED),
                 fields.find(SESSION),
-                fields.get(ADMISSION));
+                fields.get(ADMISSION),
+                fields.find(POLICY));
+        if (study.policy() != null && !(study.supply().spec() instanceof CreatedGrants)) {
+            fields.problem(
+                    POLICY,
+                    "the policy raises and paces grants, and economy.supply has none",
+                    "remove \"policy\", or use supply: {type: grant}");
+        }
         checkDetails(fields, study.rules());
         checkGroups(fields, study);
         checkShocks(fields, study);

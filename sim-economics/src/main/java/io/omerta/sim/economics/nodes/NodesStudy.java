@@ -5,6 +5,9 @@ import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.rules.Ruled;
 import io.omerta.protocol.rules.Scope;
+import io.omerta.protocol.v3.node.MonetaryPolicy;
+import io.omerta.sim.economics.nodes.api.PolicyMaker;
+import io.omerta.sim.economics.nodes.api.PolicyMakerSpec;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
 import io.omerta.sim.economics.nodes.api.Team;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
@@ -36,7 +39,8 @@ record NodesStudy(
         int neighbours,
         double sharedOutages,
         @Nullable Long sessionNanos,
-        Admissions.Spec admission)
+        Admissions.Spec admission,
+        PolicySchema.@Nullable Spec policy)
         implements EconomicStudy, TradingStudy, Ruled {
     /** A lock lasts at most a day, including {@link Ledger#SLACK_SECONDS}. */
     static final long SESSION_HOURS_MAX = 21;
@@ -116,6 +120,15 @@ record NodesStudy(
                     .warnings()
                     .forEach(warning -> idle.add("in the group " + group.name() + ", " + warning));
         }
+        if (exchange == null && groups.stream().anyMatch(group -> group.dataCentre() != null)) {
+            idle.add("without economy.exchange, a data centre gets no dollars for its credits");
+        }
+        if (policy != null
+                && policy.bounds().grantMaxMicros() <= supply.spec().grantMicros()
+                && policy.bounds().raisePercent() > 0) {
+            idle.add(
+                    "the policy cannot raise the grant, which is policy.grant_max or more; raise that, or set policy.raise to 0");
+        }
         double admitted = groups.stream()
                 .mapToDouble(group -> group.finalSize() * group.admitted())
                 .sum();
@@ -130,13 +143,26 @@ record NodesStudy(
 
     @Override
     public ReplicationModel model(EventKernel kernel, RandomStreams streams) {
-        return model(kernel, streams, (group, trader) -> trader.team());
+        return model(kernel, streams, (group, trader) -> trader.team(), (maker, bounds) -> maker.create());
     }
 
     @Override
     public ReplicationModel model(
-            EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams) {
-        return new NodeEconomy(this, kernel, streams, teams);
+            EventKernel kernel,
+            RandomStreams streams,
+            BiFunction<String, TraderSpec, Team> teams,
+            BiFunction<PolicyMakerSpec, MonetaryPolicy, PolicyMaker> makers) {
+        return new NodeEconomy(
+                this,
+                kernel,
+                streams,
+                teams,
+                policy == null ? PolicyMaker.RULE : makers.apply(policy.maker(), policy.bounds()));
+    }
+
+    @Override
+    public @Nullable PolicyMakerSpec policyMaker() {
+        return policy == null ? null : policy.maker();
     }
 
     @Override

@@ -206,6 +206,7 @@ final class Sessions {
         provider.busy -= session.isReplaced ? 0 : session.rental.size;
         provider.soldHours += hours;
         provider.save(-hours * provider.group.hourCostDollars);
+        provider.group.add(Flow.COSTS, hours * provider.group.hourCostDollars);
         provider.group.add(Flow.SOLD_HOURS, hours);
         provider.group.add(Flow.INCOME, paid / Ledger.CREDIT);
         Group group = consumer.group;

@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -73,11 +74,11 @@ final class Stewardship {
     }
 
     /** A founder's balance or a control may need more than the list's grant, which then rises. */
-    void admit(PeerId member, long totalMicros) {
+    void admit(PeerId member, long totalMicros, @Nullable PolicyNote note) {
         if (totalMicros > history.members().grantMicros()) {
             follow(history.members().witnesses(), 2 * totalMicros);
         }
-        extend(new Fact.Admission(ledger.nextId(), STEWARD, head, member, totalMicros));
+        extend(new Fact.Admission(ledger.nextId(), STEWARD, head, member, totalMicros, false, false, List.of(), note));
     }
 
     /** Lets the owner fill the witnesses' places, and notes who testifies today. */

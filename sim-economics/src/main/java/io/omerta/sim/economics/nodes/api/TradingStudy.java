@@ -1,10 +1,12 @@
 package io.omerta.sim.economics.nodes.api;
 
+import io.omerta.protocol.v3.node.MonetaryPolicy;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A study whose groups have traders. It lets a run connect them to what lies outside the simulation, such as a language model. */
 public interface TradingStudy {
@@ -13,6 +15,17 @@ public interface TradingStudy {
     /** By the name of the group, in the scenario's order. */
     Map<String, TraderSpec> traders();
 
-    /** @param teams makes the team of a group from its name and its trader, in place of {@link TraderSpec#team} */
-    ReplicationModel model(EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams);
+    /** Null without a monetary policy. */
+    @Nullable
+    PolicyMakerSpec policyMaker();
+
+    /**
+     * @param teams makes the team of a group from its name and its trader, in place of {@link TraderSpec#team}
+     * @param makers makes the policy's maker, in place of {@link PolicyMakerSpec#create}
+     */
+    ReplicationModel model(
+            EventKernel kernel,
+            RandomStreams streams,
+            BiFunction<String, TraderSpec, Team> teams,
+            BiFunction<PolicyMakerSpec, MonetaryPolicy, PolicyMaker> makers);
 }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The supply of live nodes: an admission creates the member's grant, at once. */
-record CreatedGrants(long grantMicros) implements SupplySpec {
+public record CreatedGrants(long grantMicros) implements SupplySpec {
     @Override
     public Supply create(Issuer issuer) {
         Map<PeerId, Long> firstBalances = new LinkedHashMap<>();
