@@ -7,6 +7,7 @@ import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.PeerId;
@@ -130,8 +131,10 @@ public final class ComparedScenario {
         Devnet devnet = Devnet.found(folder, founding, machines());
         ScenarioClock clock = new ScenarioClock(TimeUnit.MILLISECONDS.toNanos(founding.timeMillis()));
         SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);
-        SessionTally tally = new SessionTally(scenario.warmUpNanos(), peers, (from, to, sent, taken) -> way.transits()
-                .nanos(from, to, sent, taken));
+        SessionTally tally = new SessionTally(
+                scenario.warmUpNanos(),
+                peers,
+                (from, to, sent, taken) -> way.transits().nanos(from, to, sent, taken));
         try (FaultProxy proxy = FaultProxy.open(peers.size(), way);
                 devnet) {
             devnet.start(log, proxy, clock);
@@ -166,9 +169,12 @@ public final class ComparedScenario {
         isGiven.put("metered.office_hours", !members.officeHours().isEmpty());
         isGiven.put("metered.listed", members.listed() != null);
         isGiven.put("ledger.backups", !sessions.ledger().backups().isEmpty());
-        return isGiven.entrySet().stream()
-                .filter(Map.Entry::getValue)
-                .map(key -> "workload." + key.getKey())
+        Stream<String> rules = sessions.ruleSet().changed().stream()
+                .filter(rule -> !rule.isParameter() && rule != ProtocolRule.GRACE && rule != ProtocolRule.MEMBER_TRUST)
+                .map(rule -> "rules." + rule.key());
+        return Stream.concat(
+                        isGiven.entrySet().stream().filter(Map.Entry::getValue).map(key -> "workload." + key.getKey()),
+                        rules)
                 .toList();
     }
 

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparedScenarioTest {
-    private static final String ONE_RENTAL =
-            """
+    private static final String ONE_RENTAL = """
             schema_version: 3
             duration: 15 s
             network: {preset: omerta, nodes: 3, loss: off}
@@ -46,6 +45,14 @@ class ComparedScenarioTest {
         assertEquals(
                 List.of("workload.metered.laptops", "workload.metered.machines"),
                 ComparedScenario.load(file(ONE_RENTAL + "  metered: {laptops: {count: 1}, machines: {boot: 1 s}}\n"))
+                        .onlySimulated());
+    }
+
+    @Test
+    void rulesThatTheComparedLiveNodesLackAreNamed() throws IOException {
+        assertEquals(
+                List.of("rules.fee"),
+                ComparedScenario.load(file(ONE_RENTAL), "rules={fee: 0 cr, grace: 7 d, ahead_max: 30 s}")
                         .onlySimulated());
     }
 
@@ -155,10 +162,7 @@ class ComparedScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             '  changes: [{transaction: "00@2", replace: "RIVAL_WAIT = 120", with: "RIVAL_WAIT = 1"}]' | workload.changes
             '  ledger: {without: [repeat]}'                                                           | workload.ledger.without
             """)
