@@ -78,6 +78,7 @@ class AgentRunsTest {
                 "agents/consumer",
                 "agents/provider",
                 "agents/local-model",
+                "agents/steward",
                 "agents/departures",
                 "agents/owners-v3"
             })

@@ -173,7 +173,7 @@ class AgentsOnV3Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"consumer", "provider", "local-model"})
+    @ValueSource(strings = {"consumer", "provider", "local-model", "steward"})
     void theShippedCassettesAreAnswersOfAModelToThoseRules(String name) throws IOException {
         List<String> lines = Files.readAllLines(Path.of("agents", name + ".cassette.jsonl"));
 
