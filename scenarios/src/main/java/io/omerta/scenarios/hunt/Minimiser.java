@@ -9,6 +9,8 @@ import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.network.client.Clients;
 import io.omerta.sim.network.client.ClientsSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,9 @@ public final class Minimiser extends Shrinker {
 
     /** Runs may become longer when faults go, but not for ever. */
     private static final int GROWTH = 3;
+
+    /** A key whose value was no default in so many entries of a list is left in the others, unless several have the same value. */
+    private static final int MISSES_MAX = 12;
 
     /**
      * A scenario that fails.
@@ -327,12 +332,33 @@ public final class Minimiser extends Shrinker {
             return full;
         }
         ScenarioDraft draft = full;
-        for (String key : draft.keys()) {
-            boolean stays = key.equals("seed") || !draft.has(key);
-            ScenarioDraft without = stays ? draft : draft.without(key);
+        // Each try loads the scenario, and a list may have thousands of entries.
+        Map<List<String>, List<String>> alike = new LinkedHashMap<>();
+        for (String key : full.keys()) {
+            String type = String.valueOf(full.value(key.replaceFirst("[^.]*$", "type")));
+            alike.computeIfAbsent(
+                            List.of(key.replaceAll("\\[\\d+]", "[]") + " " + type, String.valueOf(full.yaml(key))),
+                            any -> new ArrayList<>())
+                    .add(key);
+        }
+        Map<String, Integer> misses = new HashMap<>();
+        for (Map.Entry<List<String>, List<String>> keys : alike.entrySet()) {
+            String kind = keys.getKey().getFirst();
+            List<String> present = keys.getValue().stream().filter(draft::has).toList();
+            if (present.isEmpty()
+                    || present.contains("seed")
+                    || misses.getOrDefault(kind, 0) >= MISSES_MAX * present.size()) {
+                continue;
+            }
+            ScenarioDraft without = draft;
+            for (String key : present) {
+                without = without.without(key);
+            }
             Scenario same = without.load();
             if (same != null && same.resolvedYaml().equals(whole.resolvedYaml())) {
                 draft = without;
+            } else {
+                misses.merge(kind, 1, Integer::sum);
             }
         }
         return draft;
