@@ -36,6 +36,11 @@ final class ClubAttacker implements RuleKeys {
     }
 
     @Override
+    public boolean needsHealing() {
+        return true;
+    }
+
+    @Override
     public List<String> moveKeys() {
         return List.of(FAULTY);
     }

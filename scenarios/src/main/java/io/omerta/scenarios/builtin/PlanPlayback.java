@@ -7,7 +7,7 @@ import io.omerta.sim.network.session.WatchedSessions;
 import io.omerta.sim.network.world.WatchedLedgers;
 import java.util.OptionalLong;
 
-/** Records the moves and statements of a plan, a club or a fuzzed history as a session, beside any others. */
+/** Records the moves and statements of full nodes or a fuzzed history as a session, beside any others. */
 final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     private static final String SESSION = "ledger";
 
@@ -15,17 +15,25 @@ final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
     private final StepLog log;
     private final Playable.Playback sessions;
 
-    private PlanPlayback(WatchedLedgers plan, StepLog log) {
+    private PlanPlayback(WatchedLedgers plan, StepLog log, Playable.Playback sessions) {
         this.plan = plan;
         this.log = log;
-        this.sessions = plan instanceof WatchedSessions rentals
-                ? SessionPlayback.of(rentals, log, new SessionNames()::of)
-                : PLAIN;
+        this.sessions = sessions;
     }
 
     /** Listens to a model. */
     static PlanPlayback of(WatchedLedgers plan, StepLog log) {
-        PlanPlayback playback = new PlanPlayback(plan, log);
+        return of(
+                plan,
+                log,
+                plan instanceof WatchedSessions rentals
+                        ? SessionPlayback.of(rentals, log, new SessionNames()::of)
+                        : PLAIN);
+    }
+
+    /** The same for one whose sessions have a listener. */
+    static PlanPlayback of(WatchedLedgers plan, StepLog log, Playable.Playback sessions) {
+        PlanPlayback playback = new PlanPlayback(plan, log, sessions);
         plan.listen(playback);
         return playback;
     }

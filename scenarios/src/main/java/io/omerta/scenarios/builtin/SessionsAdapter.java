@@ -68,6 +68,8 @@ record SessionsAdapter(SessionsSpec spec)
                 log,
                 new SessionNames()::of);
         sessions.listen(playback);
-        return playback;
+        return sessions.ledgers()
+                .<Playback>map(ledgers -> PlanPlayback.of(ledgers, log, playback))
+                .orElse(playback);
     }
 }

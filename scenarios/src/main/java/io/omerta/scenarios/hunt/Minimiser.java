@@ -9,6 +9,7 @@ import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.network.client.Clients;
 import io.omerta.sim.network.client.ClientsSpec;
+import io.omerta.sim.network.fault.Fault;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -97,16 +98,24 @@ public final class Minimiser extends Shrinker {
         if (scenario != null) {
             ProgramTrials.requireDeterministic(scenario, trials.budget()::isOver);
         }
-        this.isAllowed = scenario == null || faults.isDefault()
+        this.isAllowed = scenario == null || (faults.isDefault() && !attacker.needsHealing())
                 ? draft -> true
                 : draft -> {
                     Scenario smaller = draft.load();
-                    return smaller != null && faults.allowsShrinking(scenario, smaller);
+                    return smaller != null
+                            && faults.allowsShrinking(scenario, smaller)
+                            && (!attacker.needsHealing() || endless(smaller) <= endless(scenario));
                 };
         this.keepsWork = scenario != null
                 && FirstFailure.wantsSomething(scenario, failing.violation().id());
         this.isOwedToChanges =
                 trials.isOwedToChanges(failing.draft(), failing.violation().id(), mostEvents);
+    }
+
+    private static long endless(Scenario scenario) {
+        return scenario.mesh().faults().stream()
+                .filter(fault -> fault.duration() == Fault.FOREVER)
+                .count();
     }
 
     /** @param progress is told of the smallest scenario so far, after every run */

@@ -56,6 +56,12 @@ public interface Attacker {
         return Optional.empty();
     }
 
+    /** Whether its properties assume that every fault ends, so that minimising must make none last for ever. */
+    @API(status = API.Status.INTERNAL)
+    default boolean needsHealing() {
+        return false;
+    }
+
     /** Until when work begins, if that is early in a run of this length: random faults prefer that time. Otherwise 0. */
     default long busyNanos(long wholeNanos) {
         return 0;

@@ -4,15 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.hunt.Budget;
+import io.omerta.scenarios.hunt.FirstFailure;
+import io.omerta.scenarios.hunt.Minimiser;
+import io.omerta.scenarios.hunt.Trials;
+import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +111,56 @@ class ClubAttackersIT {
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertTrue(result.verdicts().toString().contains("silent-peer never acted"), result.verdicts()::toString);
+    }
+
+    @Test
+    void anOwnerRepeatsTheLastPaymentIfACrashSwallowsItsOrder() {
+        RunOutcome run = Runs.run(ScenarioLoader.load(
+                Path.of("hunts", "club-attackers.yaml"),
+                List.of(
+                        "seed=522389085",
+                        "replications=1",
+                        "workload.faulty=[{nodes: [node_1], behaviour: unpaying-consumer}]",
+                        "faults=[{type: crash, at: 1094160002.601 ms, duration: 5200 ms, nodes: [node_2]}]")));
+
+        assertEquals(Outcome.HELD, Runs.verdict(run, "balances-spendable").outcome());
+    }
+
+    @Test
+    void minimisingMakesNoFaultLastForEver() {
+        Scenario scenario = ScenarioLoader.load(
+                Path.of("hunts", "club-attackers.yaml"),
+                List.of(
+                        "seed=522389085",
+                        "replications=1",
+                        "network.nodes=3",
+                        "workload.faulty=[]",
+                        "adversary.controls=[node_0]",
+                        "workload.days=4",
+                        "faults=[{type: crash, at: 1 ms, duration: 100 d, nodes: [node_2]}]"));
+        Trials trials = new Trials(new Budget(40, Long.MAX_VALUE, () -> 0, new CancellationToken()));
+
+        Minimiser.Failing least = Minimiser.minimise(FirstFailure.of(scenario, null, trials), trials, less -> {});
+
+        assertTrue(least.draft().has("faults[0].duration"), least.draft()::text);
+    }
+
+    @Test
+    void theDefaultsOfManyFaultsAreLeftOut() {
+        String faults = IntStream.rangeClosed(1, 200)
+                .mapToObj(i -> "{type: crash, at: " + i + " s, duration: 1 ms, nodes: [node_0], lose_durable_state: "
+                        + (i == 190) + "}")
+                .toList()
+                .toString();
+
+        ScenarioDraft draft =
+                Minimiser.withoutDefaults(ScenarioDraft.of(club(2, "[]")).with("faults", faults));
+
+        assertEquals(
+                List.of("faults[189].lose_durable_state"),
+                draft.keys().stream()
+                        .filter(key -> key.endsWith("lose_durable_state"))
+                        .toList());
     }
 
     @Test

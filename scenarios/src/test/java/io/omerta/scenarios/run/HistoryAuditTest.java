@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.record.Outcome;
@@ -16,8 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The audit of sessions on protocol v3 finds real losses, also around restores, and a run names the keys that it ignores. */
 class HistoryAuditTest {
     /** Both sides of a partition serve a lock of the same money. Only the odd side has witnesses. */
-    private static final String SPLIT =
-            """
+    private static final String SPLIT = """
             schema_version: 3
             replications: 1
             duration: 5 h
@@ -37,8 +37,7 @@ class HistoryAuditTest {
             """;
 
     /** A consumer pays, loses its disk, and pays another provider who has not heard of that. */
-    private static final String RESTORE =
-            """
+    private static final String RESTORE = """
             schema_version: 3
             replications: 1
             duration: 4 h
@@ -87,6 +86,19 @@ class HistoryAuditTest {
         assertVerdict(run(SPLIT, control), "firm-payments-stay", Outcome.VIOLATED, "node_4 has lost");
         assertVerdict(
                 run(SPLIT, with(RESTORED_PAYEES, control)), "firm-payments-stay", Outcome.VIOLATED, "node_4 has lost");
+    }
+
+    @Test
+    void thePlaybackShowsTheTestimoniesBehindALossAndChangesNothing() throws Exception {
+        Scenario scenario = Runs.scenario(SPLIT, "workload.ledger.without=[testimony]");
+
+        ReplicationView.Seen seen = ReplicationView.record(scenario, scenario.seed(), "", events -> {});
+
+        assertEquals(Runs.run(scenario).traces().getFirst().trace().sha256(), seen.trace());
+        String all = PlanPlaybackTest.exported(seen);
+        for (String step : List.of("signs testimony for lock", "which was firm")) {
+            assertTrue(all.contains(step), step);
+        }
     }
 
     @Test

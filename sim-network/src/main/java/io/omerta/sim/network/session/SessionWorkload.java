@@ -29,6 +29,7 @@ import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.Workload;
 import io.omerta.sim.network.world.FullNodes;
+import io.omerta.sim.network.world.WatchedLedgers;
 import io.omerta.sim.network.world.World;
 import io.omerta.sim.network.world.WorldListener;
 import io.omerta.sim.random.RandomStreams;
@@ -50,6 +51,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * them is checked after every event.
  */
 public final class SessionWorkload implements Workload {
+    private static final int WATCHED_NODES_MAX = 30;
+
     private final SessionsSpec spec;
     private final Network network;
     private final EventKernel kernel;
@@ -311,9 +315,30 @@ public final class SessionWorkload implements Workload {
         return ledgers.ofHonest(node);
     }
 
-    /** For a playback of their statements. */
-    public FullNodes fullNodes() {
-        return full;
+    /** For a playback of their statements; empty for a network so large that these would crowd out its sessions. */
+    public Optional<WatchedLedgers> ledgers() {
+        return population.nodes() > WATCHED_NODES_MAX
+                ? Optional.empty()
+                : Optional.of(new WatchedLedgers() {
+                    @Override
+                    public void listen(Listener listener) {
+                        full.watch(
+                                peer -> address(peer).stream()
+                                        .mapToObj(nodes::id)
+                                        .findFirst()
+                                        .orElse("an outsider"),
+                                id -> Optional.empty(),
+                                IntStream.range(0, population.nodes())
+                                        .mapToObj(population::peer)
+                                        .toList(),
+                                listener);
+                    }
+
+                    @Override
+                    public OptionalLong lossNanos() {
+                        return full.lossNanos();
+                    }
+                });
     }
 
     /** What the nodes begin with. */
