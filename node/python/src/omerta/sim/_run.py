@@ -14,7 +14,6 @@ from typing import Any, Self, TypedDict, Unpack
 
 from omerta.sim._result import Result, Trial
 from omerta.sim._scenario import to_yaml
-from omerta.sim._worker import SimulationError as SimulationError
 from omerta.sim._worker import Worker
 
 Scenario = str | os.PathLike[str] | Mapping[str, Any]

@@ -81,7 +81,8 @@ class Worker:
         return results
 
     def _exchange(self, arguments: list[str], notes: deque[str], quiet: bool) -> tuple[int | None, str]:
-        assert self._process.stdin and self._process.stdout
+        assert self._process.stdin
+        assert self._process.stdout
         with suppress(BrokenPipeError):  # its output says why
             print(json.dumps(arguments), file=self._process.stdin, flush=True)
         for line in self._process.stdout:

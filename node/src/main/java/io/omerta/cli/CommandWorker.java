@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.program.ProcessPool;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,6 +62,7 @@ public final class CommandWorker implements Callable<Integer> {
         ByteArrayOutputStream notes = new ByteArrayOutputStream();
         int exit = Omerta.run(
                 new Terminal(channel(results), mark.isEmpty() ? channel(notes) : terminal.err(), COLUMNS), words);
+        ProcessPool.endIdle();
         return JSON.createObjectNode()
                 .put("exit", exit)
                 .put("results", results.toString(StandardCharsets.UTF_8))

@@ -42,6 +42,13 @@ public final class ProcessPool {
         }
     }
 
+    /** Ends the programs that wait, so that the next command finds their unrecorded files as they are then. */
+    public static void endIdle() {
+        synchronized (SHARED) {
+            List.copyOf(SHARED.idle.keySet()).forEach(SHARED::end);
+        }
+    }
+
     /** An idle process, or else a new one. */
     synchronized ProgramProcess borrow(Launch launch) {
         for (ProgramProcess process : idle.keySet()) {

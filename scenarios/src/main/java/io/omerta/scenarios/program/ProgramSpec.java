@@ -106,7 +106,7 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
 
     private static Stream<ProgramCommand> all(Scenario scenario) {
         Sweep sweep = scenario.sweep();
-        List<Variant> points = sweep == null || sweep.sensitivity() != null ? List.of() : sweep.points();
+        List<Variant> points = sweep == null || !sweep.hasFolders() ? List.of() : sweep.points();
         return Stream.concat(
                 own(scenario),
                 Stream.concat(scenario.variants().stream(), points.stream()).flatMap(each -> all(each.scenario())));
