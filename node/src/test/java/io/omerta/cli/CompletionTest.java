@@ -46,7 +46,7 @@ class CompletionTest {
     @Test
     void optionsOfACommandAreCompleted() throws Exception {
         assertEquals(
-                List.of("--sbatch", "--seed", "--set", "--shard", "--shards", "--show-config"),
+                List.of("--sbatch", "--seed", "--set", "--shard", "--shards", "--show-config", "--summary-only"),
                 completions("omerta", "run", "--s").stream().sorted().toList());
     }
 
