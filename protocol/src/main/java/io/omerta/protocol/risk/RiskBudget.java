@@ -60,7 +60,7 @@ public final class RiskBudget {
 
     /** A full one. */
     public RiskBudget(RuleSet rules) {
-        this(rules, Integer.MAX_VALUE, Map.of());
+        this(rules, Integer.MAX_VALUE, Collections.emptyMap());
     }
 
     /** Continues from stored values of {@link #leftPermille} and {@link #providers}. */

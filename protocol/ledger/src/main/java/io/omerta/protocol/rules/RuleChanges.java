@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** The rules that a scenario or an owner has set, with their values. */
 public record RuleChanges(Map<ProtocolRule, Long> values) {
-    public static final RuleChanges NONE = new RuleChanges(Map.of());
+    public static final RuleChanges NONE = new RuleChanges(Collections.emptyMap());
 
     /** @throws IllegalArgumentException if a value is outside its rule's limits */
     public RuleChanges {
