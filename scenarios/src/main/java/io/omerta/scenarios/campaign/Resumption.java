@@ -9,6 +9,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -64,6 +65,6 @@ public final class Resumption {
 
     /** @param isOpen false if the searches have come to their end; the file then only marks the folder as that of a campaign */
     void write(boolean isOpen) throws IOException {
-        WholeFile.write(file, JSON.writeValueAsString(isOpen ? worlds : Map.of()));
+        WholeFile.write(file, JSON.writeValueAsString(isOpen ? worlds : Collections.emptyMap()));
     }
 }

@@ -48,7 +48,8 @@ public final class Replications<R> {
     private @Nullable ReplicationFailure failure;
 
     /** Given up at a failure. A watcher may still hold the model that has filled the heap, and reporting that takes memory too. */
-    private static volatile byte @Nullable [] reserve;
+    @SuppressWarnings("UnusedVariable")
+    private volatile byte @Nullable [] reserve = new byte[1 << 20];
 
     private Replications(
             long experimentSeed,
@@ -111,10 +112,6 @@ public final class Replications<R> {
 
     private ReplicationResults<R> run(int threads) {
         List<Thread> workers = new ArrayList<>();
-        // One for the process: a search starts a thousand sets in a second.
-        if (reserve == null) {
-            reserve = new byte[1 << 20];
-        }
         try {
             for (int i = 0; i < threads; i++) {
                 Thread worker = new Thread(this::work, "replications-" + i);
@@ -123,10 +120,8 @@ public final class Replications<R> {
                 workers.add(worker);
             }
             collect(threads);
-        } catch (OutOfMemoryError full) {
-            reserve = null;
-            throw full;
         } finally {
+            reserve = null;
             wantedBelow.set(0);
             join(workers);
         }
