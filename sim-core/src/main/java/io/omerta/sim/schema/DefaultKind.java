@@ -66,7 +66,7 @@ record DefaultKind(YamlNode.Mapping defaults, YamlNode.Entry tag) {
             if (kind.get("properties") instanceof Map<?, ?> keys
                     && Collections.singletonMap("const", JsonForm.of(tag.value()))
                             .equals(keys.get(tag.key()))) {
-                kind.put("dependentRequired", Map.of(tag.key(), List.copyOf(required)));
+                kind.put("dependentRequired", Collections.singletonMap(tag.key(), List.copyOf(required)));
                 required.removeIf(name -> defaults.find(name.toString()) != null);
             } else {
                 required.add(tag.key());

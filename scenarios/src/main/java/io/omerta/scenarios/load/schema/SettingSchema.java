@@ -65,11 +65,11 @@ public final class SettingSchema {
             Key.required("key", TextSchema.free("a dotted key", "workload.fanout"), "The setting that varies.");
     private static final Key<String> LABEL = Key.optional(
             "label", TextSchema.free("text", "share of crashed nodes"), "the key", "What charts call the setting.");
-    private static final Key<List<Value>> VALUES = Key.optional(
-            "values",
-            new ListSchema<>("values", VALUE, 1, 1000),
-            "a range",
-            "The values that it takes: numbers, quantities, words or objects.");
+    private static final Key<List<Value>> VALUES = valuesKey(1);
+
+    /** A factor with one value would have no effect to estimate. */
+    private static final Key<List<Value>> CHOICES = valuesKey(2);
+
     private static final Key<Level> FROM = Key.optional(
             "from", LevelSchema.in(Range.ANY), "values", "The first value of a range, with its unit if it has one.");
     private static final Key<Level> TO =
@@ -99,23 +99,36 @@ public final class SettingSchema {
             "it varies alone",
             "Other settings that change together with it, each with as many values.");
 
-    private static final List<Key<?>> KEYS =
-            List.of(KEY, LABEL, VALUES, FROM, TO, STEPS, SCALE, SPACING, WHOLE, UNIT, WITH);
-
     /** One with a list of values, or a range in steps. */
     public static final SchemaNode<Setting> AXIS =
-            ObjectSchema.of("an axis", KEYS, SettingSchema::setting).checking(fields -> check(fields, false));
+            ObjectSchema.of("an axis", keys(VALUES), SettingSchema::setting).checking(fields -> check(fields, false));
 
     /** One that may also be a whole range. */
     public static final SchemaNode<Setting> FACTOR = with("a factor", List.of(), (setting, fields) -> setting);
 
     private SettingSchema() {}
 
+    private static Key<List<Value>> valuesKey(int least) {
+        return Key.optional(
+                "values",
+                new ListSchema<>("values", VALUE, least, 1000),
+                "a range",
+                "The values that it takes: numbers, quantities, words or objects.");
+    }
+
+    private static List<Key<?>> keys(Key<List<Value>> values) {
+        return List.of(KEY, LABEL, values, FROM, TO, STEPS, SCALE, SPACING, WHOLE, UNIT, WITH);
+    }
+
+    private static boolean isListed(Fields fields) {
+        return fields.isGiven(VALUES) || fields.isGiven(CHOICES);
+    }
+
     /** A factor with further keys. */
     static <T> SchemaNode<T> with(String noun, List<Key<?>> further, BiFunction<Setting, Fields, T> binder) {
         return ObjectSchema.of(
                         noun,
-                        Stream.concat(KEYS.stream(), further.stream()).toList(),
+                        Stream.concat(keys(CHOICES).stream(), further.stream()).toList(),
                         fields -> binder.apply(setting(fields), fields))
                 .checking(fields -> check(fields, true));
     }
@@ -135,7 +148,7 @@ public final class SettingSchema {
     /** @param whole whether a range needs no steps */
     private static void check(Fields fields, boolean whole) {
         boolean range = fields.isGiven(FROM) && fields.isGiven(TO) && (whole || fields.isGiven(STEPS));
-        if (fields.isGiven(VALUES) ? Stream.of(FROM, TO, STEPS).anyMatch(fields::isGiven) : !range) {
+        if (isListed(fields) ? Stream.of(FROM, TO, STEPS).anyMatch(fields::isGiven) : !range) {
             fields.problem(
                     KEY,
                     fields.reading().label() + " needs either values, or "
@@ -197,7 +210,7 @@ public final class SettingSchema {
     private static Setting setting(Fields fields) {
         String key = fields.get(KEY);
         String label = Objects.requireNonNullElse(fields.find(LABEL), key);
-        if (fields.isGiven(VALUES) || fields.isGiven(STEPS)) {
+        if (isListed(fields) || fields.isGiven(STEPS)) {
             List<Value> values = values(fields);
             return new Setting(
                     Factor.of(new Sweep.Axis(
@@ -251,9 +264,9 @@ public final class SettingSchema {
 
     /** Those that are listed, or the steps of the range; steps that round to the same whole number are one. */
     private static List<Value> values(Fields fields) {
-        if (fields.isGiven(VALUES)) {
+        if (isListed(fields)) {
             String unit = unit(fields);
-            return fields.get(VALUES).stream()
+            return fields.get(fields.isGiven(VALUES) ? VALUES : CHOICES).stream()
                     .map(value -> value.number() ? in(unit, value.text()) : value)
                     .toList();
         }

@@ -53,7 +53,7 @@ public record SearchSpec(
 
         /** A list of values for one key. */
         public Setting(String key, List<String> values, int player) {
-            this(key, values, player, Map.of(), false);
+            this(key, values, player, Collections.emptyMap(), false);
         }
 
         /** Its value at a place, and those of its companions, by key. */
