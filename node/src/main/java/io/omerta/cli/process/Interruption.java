@@ -1,6 +1,7 @@
 package io.omerta.cli.process;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.load.plugin.TemporaryFolder;
 import io.omerta.sim.replication.CancellationToken;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -17,6 +18,7 @@ public final class Interruption implements AutoCloseable {
     private final CancellationToken token = new CancellationToken();
     private final CountDownLatch written = new CountDownLatch(1);
     private final Thread hook = new Thread(this::interrupted, "interruption");
+    private final Runnable releaseFolders = TemporaryFolder.keep();
     private final Terminal terminal;
     private final Runnable cancel;
 
@@ -44,6 +46,8 @@ public final class Interruption implements AutoCloseable {
             awaitEnd(written, PATIENCE, terminal.err()::println);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            releaseFolders.run();
         }
     }
 
@@ -64,6 +68,7 @@ public final class Interruption implements AutoCloseable {
     @Override
     public void close() {
         written.countDown();
+        releaseFolders.run();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException shuttingDown) {

@@ -57,10 +57,6 @@ public record Shim(Class<?> owner, String resources, List<String> files, String 
                 new ProcessBuilder(command).directory(program.directory().toFile());
         builder.environment().putAll(ENVIRONMENT);
         try {
-            // After a shutdown hook has deleted the shim, an interrupted hunt still runs its finding.
-            if (!Files.exists(folder)) {
-                unpack(folder);
-            }
             return new Host(builder, Files.createTempFile(folder, "host", ".log"), remedy, program.timeoutNanos());
         } catch (IOException e) {
             String reason = StartFailure.reason(e);
