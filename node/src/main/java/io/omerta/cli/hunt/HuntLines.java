@@ -63,7 +63,7 @@ final class HuntLines {
             terminal.err()
                     .println("interrupted after " + FoundFile.runs(target.runs())
                             + (failing == null
-                                    ? " without a finding, which shows nothing"
+                                    ? " without a finding, which shows nothing; " + round.sequel()
                                     : "; the finding is kept, and \"omerta minimize\" may make it smaller"));
         }
         String seconds = Math.round(round.spentNanos() / 1e9) + " s";

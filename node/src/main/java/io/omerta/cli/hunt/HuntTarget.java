@@ -118,7 +118,7 @@ final class HuntTarget implements Target {
         HuntWarnings warnings = new HuntWarnings(tries.file().resolveSibling(""));
         var watcher = new Hunt.Watcher() {
             Trial.@Nullable Violation found;
-            boolean hasSeenRun = earlier.runs() > 0;
+            boolean hasSeenRun;
 
             @Override
             public void found(Failing failing) {
@@ -147,10 +147,11 @@ final class HuntTarget implements Target {
                     + (variant.isEmpty() ? "" : " of " + variant));
             return;
         }
-        if (!watcher.hasSeenRun && !settings.isCancelled()) {
+        boolean hadNothingLeft = earlier.runs() > 0 && made == earlier.runs();
+        if (!watcher.hasSeenRun && !hadNothingLeft && !settings.isCancelled()) {
             doubts.add("even the run without an adversary did not finish; raise --budget, or try \"omerta run\"");
         }
-        judgeUnfinished(trials.inconclusive(), tries.file());
+        long withoutVerdict = judgeUnfinished(trials.inconclusive(), tries.file());
         // What was resumed had none of these gaps.
         List<String> gaps = new ArrayList<>();
         if (doubts.isEmpty() && earlier.runs() == 0) {
@@ -160,7 +161,7 @@ final class HuntTarget implements Target {
             }
         }
         if (doubts.isEmpty() && gaps.isEmpty() && result.anyway().isEmpty()) {
-            round.settle(covered(), warned);
+            round.settle(earlier.aborted() + result.unjudged(), withoutVerdict, covered(), warned);
         } else if (!settings.isCancelled()) {
             doubts.addAll(gaps);
         }
@@ -174,8 +175,10 @@ final class HuntTarget implements Target {
         }
     }
 
-    private void judgeUnfinished(List<InconclusiveChecks.Tally> inconclusive, Path tries) {
-        String ofAll = " of " + FoundFile.runs(made);
+    /** Warns of the runs since it was resumed, and returns how many of all have had no verdict. */
+    private long judgeUnfinished(List<InconclusiveChecks.Tally> inconclusive, Path tries) {
+        long fresh = made - earlier.runs();
+        String ofAll = " of " + FoundFile.runs(fresh);
         if (result.unjudged() > 0) {
             warn(result.unjudged() + ofAll
                     + " did not finish, so their violations are unknown: a run is aborted if it grows far longer"
@@ -190,12 +193,14 @@ final class HuntTarget implements Target {
         long withoutVerdict = result.unjudged();
         for (InconclusiveChecks.Tally tally : inconclusive) {
             if (!search.known().contains(tally.id())) {
-                warn(tally.sentence(made));
-                withoutVerdict = Math.max(withoutVerdict, Math.min(made, result.unjudged() + tally.runs()));
+                warn(tally.sentence(fresh));
+                withoutVerdict = Math.max(withoutVerdict, Math.min(fresh, result.unjudged() + tally.runs()));
             }
         }
-        if (2 * withoutVerdict > made) {
-            doubts.add(withoutVerdict + ofAll + " had no verdict");
+        withoutVerdict += earlier.withoutVerdict();
+        long all = made + earlier.aborted();
+        if (2 * withoutVerdict > all) {
+            doubts.add(withoutVerdict + " of " + FoundFile.runs(all) + " had no verdict");
         }
         if (result.unrepeated() > 0) {
             doubts.add(result.unrepeated() + ofAll
@@ -207,6 +212,7 @@ final class HuntTarget implements Target {
                     + " of the settings that the scenario declares did not finish even without added faults, and could not be"
                     + " searched; " + tries + " has their values: hunt each with --set");
         }
+        return withoutVerdict;
     }
 
     /** Why a search has not tried its faults, and what would. */

@@ -85,6 +85,8 @@ class FindingsIT {
                         network.send(0, 1, hello, 100, 0, null);
                         if (quirk.equals("slow")) {
                             java.util.concurrent.locks.LockSupport.parkNanos(300_000_000);
+                            // Classes are loaded when they are first needed, which may be after Ctrl-C.
+                            java.util.Objects.requireNonNull(Odd.class.getResource("Odd.class"));
                         }
                     }
 
@@ -246,6 +248,21 @@ class FindingsIT {
     }
 
     @Test
+    void runsWithoutAVerdictStillCountAfterAnInterruption() throws IOException {
+        String floods = "workload.quirk=floods-after-crash";
+        String stored =
+                place(hunt(2, "--runs 2 --faults crash", floods), "report").replace("index.html", "resume.json");
+        user.write(stored, """
+                {"": {"runs": 10, "aborted": 9, "withoutVerdict": 9, "cpuNanos": 0, "covered": 1, "warnings": []}}""");
+
+        assertSays(
+                hunt(2, "--runs 20 --faults crash", floods),
+                "resumed after 10 runs",
+                "of 10 runs did not finish",
+                "of 29 runs had no verdict");
+    }
+
+    @Test
     void aRuleThatSetsItselfOffIsStoppedWithAMessage() {
         assertSays(hunt(0, "--runs 450", "network.nodes=9"), "a rule kept firing, and was stopped after 100 faults");
     }
@@ -263,7 +280,7 @@ class FindingsIT {
     void anInterruptedHuntWithoutAFindingClaimsNothingAndGoesOnWithOtherRuns() throws Exception {
         String output = interrupted("none", "run ");
 
-        assertSays(output, "interrupted after ", "without a finding");
+        assertSays(output, "interrupted after ", "without a finding", "the same command resumes");
         assertFalse(output.contains("nothing was violated"), output);
         assertEquals(
                 RunResult.Completion.INTERRUPTED,

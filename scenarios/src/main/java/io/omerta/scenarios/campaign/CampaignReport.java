@@ -87,8 +87,11 @@ final class CampaignReport {
 
     void stopped(String reason) {
         isStopped = true;
-        warn("stopped early: " + reason + ". The attempts so far are kept, and the same command "
-                + (startsAgain.isEmpty() ? "resumes" : "starts again, because " + startsAgain));
+        warn("stopped early: " + reason + ". The attempts so far are kept, and " + sequel());
+    }
+
+    String sequel() {
+        return "the same command " + (startsAgain.isEmpty() ? "resumes" : "starts again, because " + startsAgain);
     }
 
     /** Says why a search cannot be resumed. */

@@ -28,11 +28,14 @@ public final class Resumption {
     /**
      * The runs in one world that need not be made again.
      *
+     * @param aborted further runs, which had no result
+     * @param withoutVerdict of all these runs
      * @param covered transitions and kinds of faults
      * @param warnings what was said about them
      */
-    public record Done(long runs, long cpuNanos, int covered, List<String> warnings) {
-        public static final Done NOTHING = new Done(0, 0, 0, List.of());
+    public record Done(
+            long runs, long aborted, long withoutVerdict, long cpuNanos, int covered, List<String> warnings) {
+        public static final Done NOTHING = new Done(0, 0, 0, 0, 0, List.of());
     }
 
     private final Path file;

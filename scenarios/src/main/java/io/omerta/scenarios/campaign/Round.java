@@ -173,7 +173,7 @@ public final class Round implements Closeable {
             });
             goesOn = board.attempts() > resumedAfter && wantsMore() && isResumedHere();
         }
-        offer(new Resumption.Done(board.attempts(), spentNanos, 0, List.of()));
+        offer(new Resumption.Done(board.attempts(), 0, 0, spentNanos, 0, List.of()));
     }
 
     private boolean isResumedHere() throws IOException {
@@ -185,7 +185,7 @@ public final class Round implements Closeable {
     /** For a proposer that records its runs itself: counts those that it has {@linkplain #settle settled} before an interruption. */
     public Resumption.Done resume() {
         Resumption.Done done = resumption.of(world.name());
-        report.startsAgain(done.runs() > 0 ? "" : "its runs so far are no evidence");
+        report.startsAgain(done.runs() > 0 ? "" : "its runs so far were too few, inconclusive or ended in a finding");
         for (stored = 0; stored < done.runs(); stored++) {
             count(ScenarioTarget.held(stored + 1));
         }
@@ -194,8 +194,14 @@ public final class Round implements Closeable {
     }
 
     /** Says that the runs which have held so far leave no doubt, so that they count if the campaign is interrupted and resumed. */
-    public void settle(int covered, List<String> warnings) {
-        offer(new Resumption.Done(board.count(Attempt.Status.HELD), spentNanos, covered, warnings));
+    public void settle(long aborted, long withoutVerdict, int covered, List<String> warnings) {
+        offer(new Resumption.Done(
+                board.count(Attempt.Status.HELD), aborted, withoutVerdict, spentNanos, covered, warnings));
+    }
+
+    /** What the same command does after an interruption, in words. */
+    public String sequel() {
+        return report.sequel();
     }
 
     private void offer(Resumption.Done done) {
