@@ -263,6 +263,36 @@ class FindingsIT {
     }
 
     @Test
+    void aDamagedRecordOfAnInterruptionIsNamed() throws IOException {
+        user.write(place(hunt(2, "--runs 1"), "report").replace("index.html", "resume.json"), "{\"\": null}");
+
+        assertSays(hunt(3, "--runs 1"), "resume.json is damaged");
+    }
+
+    @Test
+    void aSearchForAPlanIsInconclusiveIfItsHistoriesAre() throws IOException {
+        user.write("mute.py", """
+                import sys
+                for line in sys.stdin:
+                    print('[{"do":"declare"}]' if '"reset"' in line else "[]", flush=True)
+                """);
+        user.write("s.yaml", """
+                schema_version: 3
+                replications: 1
+                network: {preset: omerta, nodes: 2, loss: off}
+                workload:
+                  type: program
+                  command: [python3, mute.py]
+                  clients: {type: register, count: 1, until: 1 s}
+                """);
+
+        assertSays(
+                redteam(2, "--attempts 4", "adversary.except=[progress]"),
+                "4 of 4 attempts left a property open",
+                "no operation succeeded");
+    }
+
+    @Test
     void aRuleThatSetsItselfOffIsStoppedWithAMessage() {
         assertSays(hunt(0, "--runs 450", "network.nodes=9"), "a rule kept firing, and was stopped after 100 faults");
     }

@@ -42,10 +42,16 @@ import java.util.stream.Collectors;
 public final class ScenarioTarget implements PlanTarget {
     private static final String NO_VIOLATION = "no property was violated";
 
+    private static final String UNDECIDED = "no verdict on ";
+
     private final Scenario scenario;
     private final CancellationToken cancellation;
     private final PlanTrials trials;
     private final ScenarioLanguage language;
+    private long attempts;
+    private long undecided;
+    private String firstUndecided = "";
+    private boolean isWon;
 
     private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials) {
         this.scenario = scenario;
@@ -101,6 +107,24 @@ public final class ScenarioTarget implements PlanTarget {
     @Override
     public boolean hasUnorderedWins() {
         return true;
+    }
+
+    @Override
+    public void counted(Attempt attempt) {
+        attempts++;
+        isWon |= attempt.status() == Attempt.Status.WIN;
+        if (attempt.reason().startsWith(UNDECIDED) && undecided++ == 0) {
+            firstUndecided = attempt.reason();
+        }
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return isWon || 2 * undecided <= attempts
+                ? Optional.empty()
+                : Optional.of(
+                        "inconclusive, because " + undecided + " of " + CampaignReport.counted(attempts, "attempt")
+                                + " left a property open; the first had " + firstUndecided);
     }
 
     @Override
@@ -213,13 +237,27 @@ public final class ScenarioTarget implements PlanTarget {
             long number = numbers.incrementAndGet();
             Proposal proposal = Proposal.drawn(run.plan());
             boolean held = run.won().isEmpty();
-            Attempt attempt = held ? attempt(number, proposal, run, "") : judge(number, proposal);
+            Attempt attempt = held ? withoutWin(number, proposal, run) : judge(number, proposal);
             if (!held && attempt.status() != Attempt.Status.WIN && !failsWithoutAttack(attempt)) {
                 throw new IllegalStateException("the fuzzer's finding " + run.plan()
                         + " does not repeat; is the model deterministic? " + attempt.reason());
             }
             return continues.test(attempt) && held;
         });
+    }
+
+    /** Its reason is stored, so that a doubt outlasts an interruption. */
+    private Attempt withoutWin(long number, Proposal proposal, PlanTrials.Run run) {
+        Attempt attempt = attempt(number, proposal, run, "");
+        return Optional.ofNullable(run.trial())
+                .flatMap(trials::undecided)
+                .map(why -> new Attempt(
+                        number,
+                        proposal,
+                        attempt.status(),
+                        attempt.result(),
+                        new Attempt.Observed(List.of(), UNDECIDED + why, "", false)))
+                .orElse(attempt);
     }
 
     /** The winning plan as JSON, if {@code random} or {@code search} finds one in so many runs. */

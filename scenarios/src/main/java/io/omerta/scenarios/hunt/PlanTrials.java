@@ -128,6 +128,14 @@ public final class PlanTrials {
                 .toList();
     }
 
+    /** Why a run has left open a property that counts, if it has. */
+    public Optional<String> undecided(Trial trial) {
+        return trial.inconclusive().stream()
+                .filter(check -> counts(check.id()))
+                .findFirst()
+                .map(check -> check.id() + ": " + check.measured());
+    }
+
     /**
      * Runs the scenario's first replications as they are.
      *
