@@ -3,6 +3,9 @@ package io.omerta.cli.node;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.InvalidConfigException;
+import io.omerta.node.config.NodeConfig;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.rent.provider.OfferPause;
@@ -72,8 +75,21 @@ final class NodeRestoreCommand implements Callable<Integer> {
         if (new OfferPause(node.folder().root()).isOn()) {
             terminal.out().println("offer: paused, as in the backup, until \"omerta node resume\"");
         }
+        if (runsPolicy()) {
+            terminal.out()
+                    .println("policy: on, with the bounds of the backup; if you have changed them since, edit "
+                            + node.folder().config() + " first, since no raise can be taken back");
+        }
         terminal.out().println("start it only if the original does not run any more");
         return CliExit.HELD.code();
+    }
+
+    private boolean runsPolicy() {
+        try {
+            return NodeConfig.read(node.folder().config()).get(ConfigKey.POLICY);
+        } catch (InvalidConfigException unusable) {
+            return false; // the node will not start, and says why
+        }
     }
 
     private static BootstrapPeer member(String text) {

@@ -4,8 +4,10 @@ import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +77,17 @@ class RestoreIT {
                 "held",
                 network.run("server", "supply", "--audit", network.key("founder"))
                         .field("verdict"));
+    }
+
+    @Test
+    void aRestoreSaysThatItBringsBackTheMonetaryPolicy() throws Exception {
+        network.found("founder");
+        network.run("founder", "backup", backup).succeeded();
+        Files.writeString(network.folder("founder").config(), "policy: {enabled: true}\n");
+        network.run("founder", "backup", backup + "-on").succeeded();
+
+        assertFalse(network.run("off", "restore", backup).succeeded().contains("policy:"));
+        assertTrue(network.run("on", "restore", backup + "-on").field("policy").startsWith("on, with the bounds"));
     }
 
     /** The backup holds two of six payments with one date, and Bob has seen four. The payer's seventh is a rival of its fifth. */

@@ -308,6 +308,40 @@ class StewardPolicyIT {
         assertFalse(isListed(undone) || isListed(expelled));
     }
 
+    /** Dan is away during a release, and is then the only one whom the restored steward hears. */
+    @Test
+    void aRestoreInAPartitionDoesNotReleaseAPeriodTwice() throws Exception {
+        nodes.add(net.admitted("carol"));
+        nodes.add(net.admitted("dan"));
+        TestNodes.await(() -> V3Network.witnesses(steward()).size() == 4);
+        configure(true);
+        agree();
+        NodeBackup.write(steward().folder(), root.resolve("backup"), null, null);
+        net.stop(nodes.removeLast());
+        PeerId first = newcomer();
+        var unused = approve(first);
+        TestNodes.await(() -> isListed(first));
+        agree();
+        nodes.forEach(net::stop);
+        nodes.clear();
+
+        NodeBackup.restore(root.resolve("backup"), net.folder("restored"), List.of(), null, null, null);
+        RunningNode dan = net.start("dan");
+        nodes.add(net.start("restored"));
+        TestNodes.await(() -> steward()
+                .ledger()
+                .read(own ->
+                        !own.node().office().isRestoring() && own.node().links().isInStepWith(dan.peerId())));
+        PeerId second = newcomer();
+        assertEquals("nobody yet", approve(second).path("admitted").asText());
+        assertTrue(status().path("policy").asText().contains("too few witnesses"));
+
+        nodes.add(net.start("bob"));
+        settle();
+        assertTrue(isListed(first));
+        assertEquals(List.of(second), steward().policy().waiting());
+    }
+
     @Test
     void aStewardThatHearsNoMemberDecidesNothing() throws Exception {
         configure(true);

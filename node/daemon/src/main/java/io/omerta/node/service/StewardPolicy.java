@@ -191,6 +191,8 @@ final class StewardPolicy {
                             .toList();
                     if (ledger.office().isRestoring()) {
                         return Optional.of("this node was restored, and has not heard from all members");
+                    } else if (ledger.office().mayLackDecisions()) {
+                        return Optional.of("this node was restored, and too few witnesses have sent it their history");
                     }
                     return others.isEmpty() || others.stream().anyMatch(ledger.links()::isInStepWith)
                             ? Optional.empty()

@@ -327,6 +327,11 @@ public final class Office {
         return restore.waits();
     }
 
+    /** Whether the node was restored, and has heard too few witnesses to know all that is firm. */
+    public boolean mayLackDecisions() {
+        return restore.mayLackDecisions();
+    }
+
     /** The members that a restored sole witness still waits for. */
     public List<PeerId> unheardPeers() {
         return restore.unheard();

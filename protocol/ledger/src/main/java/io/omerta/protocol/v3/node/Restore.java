@@ -69,6 +69,16 @@ final class Restore {
         return isOn() && mayHaveDecidedAlone() ? awaited() : List.of();
     }
 
+    /** Whether a quorum can have testified for something that the node has forgotten, since none of that quorum has answered. */
+    boolean mayLackDecisions() {
+        List<PeerId> witnesses = history.members().witnesses();
+        long unheard = witnesses.stream()
+                .filter(witness -> witness.equals(self) || peers.getOrDefault(witness, AWAITED) == AWAITED)
+                .count();
+        return waits()
+                || (isOn() && witnesses.size() > 1 && unheard >= history.terms().quorum(witnesses.size()));
+    }
+
     private boolean mayHaveDecidedAlone() {
         return history.members().witnesses().equals(List.of(self))
                 && !flags.containsKey(
