@@ -25,6 +25,8 @@ variants:
     set: {"economy.groups[1].sells.machines": 2}
   - name: small-grant
     set: {"economy.groups[1].sells.machines": 2, economy.supply: {type: grant, grant: 32 cr}}
+  - name: dearer
+    set: {"economy.groups[1].sells.machines": 2, economy.supply: {type: grant, grant: 32 cr}, economy.exchange.price: 0.095}
   - name: by-balance
     set: {"economy.groups[1].decides.pricing": by-balance}
   - name: homes

@@ -4,7 +4,7 @@ name: v3-policy
 title: The steward's monetary policy against each attack
 description: |
   Each attack on 100 members, without a policy and with the default one. Variants meet the same people with the same jobs.
-  The first seven attacks are those of attacks.yaml and failing.yaml. In the last two, the steward's owner approves false identities.
+  The first nine attacks are those of attacks.yaml, failing.yaml and worst.yaml. In the last two, the steward's owner approves false identities.
 seed: 7301
 replications: 5
 economy:
@@ -40,6 +40,13 @@ variants:
         decides: {type: undercutter, from: 730 d, under: 0.95, quantile: 0, dumps: true, cycle: 350 d, hours: 4, rents: 64}}
   - name: hoarders-policy
     set: {<<: *hoarders, economy.policy: {}}
+  - name: corner
+    set: &corner
+      economy.days: 540
+      economy.groups[1]: {name: hoarders, count: 43, sells: {},
+        decides: {type: undercutter, from: 180 d, under: 0.95, quantile: 0.1, dumps: true, cycle: 350 d, hours: 8000, rents: 1}}
+  - name: corner-policy
+    set: {<<: *corner, economy.policy: {}}
   - name: parkers
     set: &parkers
       economy.groups[1]: {name: parkers, count: 10, sells: {}, decides: {type: parker, from: 730 d, keeps: 240 cr, spends: false}}
@@ -57,6 +64,15 @@ variants:
         decides: {type: undercutter, from: 730 d, under: 0.99, quantile: 0, fails: 1, serves: 0.99, ahead: 60 s}}
   - name: failing-policy
     set: {<<: *failing, economy.policy: {}}
+  - name: worst
+    set: &worst
+      economy.groups[0].sells.price: 2 cr
+      economy.groups[1]: {name: insiders, count: 43, sells: {price: 2 cr, machines: 4}, decides: {type: schedule, attacker: true, strategies: [
+        {price_basis: configured, price_percent: 50},
+        {from: 182 d, price_basis: lowest, price_percent: 300, failing_percent: 100, fail_rate_percent: 75,
+         lying_percent: 100, false_complaints: 2, victims_percent: 25}]}}
+  - name: worst-policy
+    set: {<<: *worst, economy.policy: {}}
   - name: flood
     set: &flood
       economy.groups[1]: {name: flood, count: 1, admitted: 0, decides: {type: sybil, from: 730 d, names: 300, admitted: 300, hours: 12}}
