@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Any member of a drawn club can be an attacker. */
@@ -126,6 +127,20 @@ class ClubAttackersIT {
         assertEquals(Outcome.HELD, Runs.verdict(run, "balances-spendable").outcome());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1466233877 | 7 | hardships: {rollback: 0.3}                             | {type: pause, at: 487380457 ms, duration: 5000 min, nodes: [node_2]}
+        1877578891 | 3 | hardships: {rollback: 1}, ledger: {newcomer_grant: 1} | {type: slow, at: 5000 min, duration: 40000 s, nodes: [node_0], processing_delay: 500 min}
+        522389085  | 3 | days: 4                                                | {type: crash, at: 1 ms, duration: 50 d, nodes: [node_2]}
+        """)
+    void theAuditBlamesNoNodeForWhatAFaultKeptItFrom(long seed, int nodes, String keys, String fault) {
+        RunOutcome run = Runs.run(Runs.scenario("{schema_version: 3, name: hindered, replications: 1, seed: " + seed
+                + ", network: {preset: omerta, nodes: " + nodes + "}, workload: {type: club, " + keys + "}, faults: ["
+                + fault + "]}"));
+
+        assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
+    }
+
     @Test
     void minimisingMakesNoFaultLastForEver() {
         Scenario scenario = ScenarioLoader.load(
@@ -137,7 +152,7 @@ class ClubAttackersIT {
                         "workload.faulty=[]",
                         "adversary.controls=[node_0]",
                         "workload.days=4",
-                        "faults=[{type: crash, at: 1 ms, duration: 100 d, nodes: [node_2]}]"));
+                        "faults=[{type: crash, at: 1 ms, duration: 1000 d, nodes: [node_2]}]"));
         Trials trials = new Trials(new Budget(40, Long.MAX_VALUE, () -> 0, new CancellationToken()));
 
         Minimiser.Failing least = Minimiser.minimise(FirstFailure.of(scenario, null, trials), trials, less -> {});

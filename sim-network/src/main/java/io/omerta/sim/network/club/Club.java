@@ -31,6 +31,7 @@ final class Club {
     final ClubSpec spec;
     final RuleSet rules;
     final ClubPlan plan;
+    final Disturbances disturbances;
     final Network network;
     final Identities identities;
     final Agenda agenda;
@@ -43,11 +44,18 @@ final class Club {
     private final Map<PeerId, Integer> numbers = new LinkedHashMap<>();
 
     /** @param wake takes each minute on the agenda */
-    Club(ClubSpec spec, Network network, RandomStreams streams, WorldListener listener, IntConsumer wake) {
+    Club(
+            ClubSpec spec,
+            Network network,
+            RandomStreams streams,
+            Disturbances disturbances,
+            WorldListener listener,
+            IntConsumer wake) {
+        this.disturbances = disturbances;
         this.spec = spec;
         this.rules = spec.ruleSet();
         this.network = network;
-        this.plan = new ClubPlan(spec, network.nodes(), streams);
+        this.plan = new ClubPlan(spec, network.nodes(), streams, disturbances.healedMinute());
         this.attackers = new ClubAttackers(spec, plan, network.population(), streams);
         plan.dismiss(attackers.members());
         this.identities = new Identities(SessionsSpec.Signing.SIMULATION, streams.seed(), plan.size(), false);

@@ -9,7 +9,7 @@ public final class ClubHours {
 
     /** Draws a club of at most so many members. */
     public ClubHours(ClubSpec spec, int membersMax, RandomStreams streams) {
-        this.plan = new ClubPlan(spec, membersMax, streams);
+        this.plan = new ClubPlan(spec, membersMax, streams, 0);
     }
 
     public int size() {

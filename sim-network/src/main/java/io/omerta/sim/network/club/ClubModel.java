@@ -52,7 +52,13 @@ final class ClubModel implements ReplicationModel, WatchedLedgers {
     private int shownActs;
 
     ClubModel(ClubSpec spec, WorkloadContext context) {
-        this.club = new Club(spec, context.network(), context.streams(), new Events(), this::wake);
+        this.club = new Club(
+                spec,
+                context.network(),
+                context.streams(),
+                new Disturbances(context.faults()),
+                new Events(),
+                this::wake);
         this.plan = club.plan;
         this.events = new ArrayDeque<>(plan.events());
         this.wishes = new ArrayDeque<>(plan.wishes());

@@ -81,8 +81,11 @@ final class ClubPlan {
     private final int[] joined;
     private final int calmMinute;
     private final int auditMinute;
+    private final int healedMinute;
 
-    ClubPlan(ClubSpec spec, int nodes, RandomStreams streams) {
+    /** @param healedMinute when the scenario's faults have ended. It changes only how long the audit may wait */
+    ClubPlan(ClubSpec spec, int nodes, RandomStreams streams, int healedMinute) {
+        this.healedMinute = healedMinute;
         this.spec = spec;
         this.random = streams.stream("club.plan");
         this.joined = new int[between(spec.membersMin(), nodes + 1)];
@@ -430,11 +433,11 @@ final class ClubPlan {
 
     /** Until when a v3 club's ledgers may settle. */
     int settledMinute() {
-        return auditMinute + SETTLING_DAYS * DAY;
+        return Math.max(auditMinute, healedMinute) + SETTLING_DAYS * DAY;
     }
 
     /** No club runs longer. */
     int lastMinute() {
-        return endMinute() + SETTLING_DAYS * DAY;
+        return settledMinute() + SPENDING_DAYS * DAY;
     }
 }

@@ -59,7 +59,7 @@ final class Copies {
     /** A connection has ended. Both nodes are still as they were, also if one has just lost its disk. */
     void parted(int from, int to, long sinceNanos) {
         long latestNanos = club.nowNanos() - PASSING_NANOS;
-        if (sinceNanos > latestNanos || !club.isHonest(to)) {
+        if (sinceNanos > latestNanos || !club.isHonest(to) || !club.disturbances.spare(latestNanos, club.nowNanos())) {
             return;
         }
         // A node rightly refuses a release that is not due by its own clock.

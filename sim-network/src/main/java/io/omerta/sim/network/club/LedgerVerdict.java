@@ -186,7 +186,10 @@ final class LedgerVerdict {
                         .anyMatch(loss -> loss >= deal.minute
                                 && IntStream.range(end, loss - CLOSING_MINUTES)
                                         .noneMatch(from -> club.plan.areOnline(
-                                                deal.provider, deal.provider, from, from + CLOSING_MINUTES)));
+                                                        deal.provider, deal.provider, from, from + CLOSING_MINUTES)
+                                                && club.disturbances.spare(
+                                                        from * VirtualTime.MINUTE,
+                                                        (from + CLOSING_MINUTES) * VirtualTime.MINUTE)));
     }
 
     /** A lock that nobody closes must not hold its amount for ever. */

@@ -38,7 +38,8 @@ class ClubPlanTest {
                         new ClubSpec.Ledger(0, RuleSet.STANDARD, List.of()),
                         List.of()),
                 nodes,
-                new RandomStreams(seed));
+                new RandomStreams(seed),
+                0);
     }
 
     @Test
