@@ -80,7 +80,9 @@ class FindingsIT {
                     public void start() {
                         // While rules react to a run, its list of faults has an entry without nodes for each.
                         boolean foresees = context.faults().stream().anyMatch(fault -> fault.nodes().equals(new NodeSelector.Ids(List.of())));
-                        calm.require(!(quirk.equals("foresees") && foresees), () -> "it has seen a rule");
+                        if (!quirk.equals("checks-nothing")) {
+                            calm.require(!(quirk.equals("foresees") && foresees), () -> "it has seen a rule");
+                        }
                         network.kernel().scheduleControl(900_000_000, "end", () -> {});
                         network.send(0, 1, hello, 100, 0, null);
                         if (quirk.equals("slow")) {
@@ -103,7 +105,9 @@ class FindingsIT {
                     @Override
                     public void onCrash(int node, boolean durableStateLost) {
                         hasCrashed = true;
-                        calm.require(!quirk.equals("fragile") && !quirk.equals("slow"), () -> "a node has crashed");
+                        if (!quirk.equals("checks-nothing")) {
+                            calm.require(!quirk.equals("fragile") && !quirk.equals("slow"), () -> "a node has crashed");
+                        }
                         if (quirk.equals("throws")) {
                             throw new IllegalStateException("lost its head");
                         }
@@ -220,6 +224,14 @@ class FindingsIT {
         assertSays(output, "(as written): No win in 21 ", "No win in 3 worlds.", "41 held");
         assertFalse(output.contains("other settings"), output);
         assertSays(redteam(0, "--replay", vary), "identical up to attempt 10 of world 3");
+    }
+
+    @Test
+    void aSearchInWhichNoCheckHasACaseIsInconclusive() {
+        String idle = "workload.quirk=checks-nothing";
+
+        assertSays(hunt(2, "--runs 30", idle), "calm was inconclusive in 30 of 30 runs");
+        assertSays(redteam(2, "--attempts 12", idle), "left a property open");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.omerta.scenarios.builtin;
 
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.scenarios.workload.StepLog;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.session.WatchedSessions;
 import io.omerta.sim.network.world.WatchedLedgers;
@@ -65,7 +66,13 @@ final class PlanPlayback implements WatchedLedgers.Listener, Playable.Playback {
 
     @Override
     public OptionalLong lastStepNanos(String measured) {
-        return sessions.lastStepNanos(measured);
+        OptionalLong named = sessions.lastStepNanos(measured);
+        // An audit names its own time, which may be long after the loss.
+        return named.isPresent()
+                ? named
+                : plan.lossNanos().stream()
+                        .map(nanos -> nanos + VirtualTime.MILLISECOND)
+                        .findFirst();
     }
 
     @Override

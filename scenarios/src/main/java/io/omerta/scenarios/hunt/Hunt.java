@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,18 +93,22 @@ public final class Hunt {
         this.watcher = watcher;
         this.runs = runs;
         this.known = means.except().stream().map(FirstFailure::named).collect(Collectors.toSet());
-        this.settings = mode.isOfPlans()
-                ? Collections.emptyIterator()
-                : DeclaredWorlds.others(scenario, scenario.seed())
-                        .map(world -> FirstFailure.alone(world.scenario()))
-                        .iterator();
         long earlier = trials.budget().runs();
         // A search that is resumed must not draw its earlier runs again.
         this.seed = earlier == 0
                 ? scenario.seed()
                 : new RandomStreams(scenario.seed())
                         .stream("hunt.after-" + earlier).nextLong();
+        // It also begins with the settings that it has not reached.
+        long reached = earlier / RUNS_PER_SETTING;
+        this.settings = mode.isOfPlans()
+                ? Collections.emptyIterator()
+                : Stream.concat(others().skip(reached), others().limit(reached)).iterator();
         this.lots = new RandomStreams(seed).stream("hunt.lots");
+    }
+
+    private Stream<ScenarioDraft> others() {
+        return DeclaredWorlds.others(scenario, scenario.seed()).map(world -> FirstFailure.alone(world.scenario()));
     }
 
     /**

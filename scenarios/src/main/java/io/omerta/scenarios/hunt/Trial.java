@@ -11,6 +11,7 @@ import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.execute.FailedRun;
 import io.omerta.scenarios.run.execute.HeapWatch;
 import io.omerta.scenarios.run.execute.InconclusiveRun;
+import io.omerta.scenarios.run.model.OwnChecks;
 import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
@@ -30,6 +31,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOutOfTime whether it failed because an event was due after the kernel's last time
  * @param tables such as the history of operations
  * @param notices the run's warnings
- * @param inconclusive the checks that gave up, and that of a history with nothing to check
+ * @param inconclusive the checks that gave up, that of a history with nothing to check, and all if none had a case
  */
 public record Trial(
         List<Violation> violated,
@@ -65,6 +67,9 @@ public record Trial(
         List<Check> inconclusive) {
     /** Stands for the property that a run comes to its end. */
     public static final String FAILURE = ProgramModel.COMPLETES;
+
+    /** Checks that say nothing about a protocol. */
+    private static final Set<String> OF_ANY_MODEL = Set.of("accounting", ProgramModel.COMPLETES, ProgramModel.REPEATS);
 
     private static final RunCommandLine COMMAND = new RunCommandLine(List.of(), "", "", List.of());
 
@@ -214,15 +219,22 @@ public record Trial(
                         findings(outcome)
                                 .flatMap(found -> found.notices().stream())
                                 .toList(),
-                        findings(outcome).flatMap(Trial::inconclusive).toList());
+                        findings(outcome)
+                                .flatMap(found -> inconclusive(found, scenario))
+                                .toList());
     }
 
-    /** Other checks may be meant for what few runs come by, so that it is no loss if they have nothing to check. */
-    private static Stream<Check> inconclusive(ReplicationFindings found) {
+    /** A check may be meant for what few runs come by, so that it is no loss if it has nothing to check, as long as another has. */
+    private static Stream<Check> inconclusive(ReplicationFindings found, Scenario scenario) {
+        boolean checksNothing = scenario.expectations().isEmpty()
+                && scenario.attack() == null
+                && !OwnChecks.exist(scenario)
+                && found.checks().stream().noneMatch(check -> check.exercised() && !OF_ANY_MODEL.contains(check.id()));
         boolean hasHistory =
                 found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
         return found.checks().stream()
                 .filter(check -> check.isUndecided()
+                        || (checksNothing && !check.exercised())
                         || (hasHistory
                                 && !check.exercised()
                                 && Stream.of(StandardService.Type.values())

@@ -95,6 +95,7 @@ class HistoryAuditTest {
         ReplicationView.Seen seen = ReplicationView.record(scenario, scenario.seed(), "", events -> {});
 
         assertEquals(Runs.run(scenario).traces().getFirst().trace().sha256(), seen.trace());
+        assertEquals(190, seen.causeNanos().orElseThrow() / 60e9, 1, "the minute in which the sides meet");
         String all = PlanPlaybackTest.exported(seen);
         for (String step : List.of("signs testimony for lock", "which was firm")) {
             assertTrue(all.contains(step), step);
