@@ -1,5 +1,7 @@
 package io.omerta.protocol.money;
 
+import org.apiguardian.api.API;
+
 /**
  * When and why a steward's monetary policy has signed an admission. No balance depends on it.
  *
@@ -7,6 +9,7 @@ package io.omerta.protocol.money;
  * @param isRaise whether it raises a listed member's grant; otherwise it lists a newcomer
  * @param medianMicros the median balance that the policy saw
  */
+@API(status = API.Status.INTERNAL)
 public record PolicyNote(long day, boolean isRaise, Cause cause, long medianMicros) {
     /** Statements carry the ordinal. */
     public enum Cause {

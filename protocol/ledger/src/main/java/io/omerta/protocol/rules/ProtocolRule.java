@@ -15,10 +15,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The declaration of each rule. The keys of scenarios and of a node's configuration, their help and their tests follow from it. */
 @SuppressWarnings("ImmutableEnumChecker") // the scopes are unmodifiable
+@API(status = API.Status.INTERNAL)
 public enum ProtocolRule {
     // ---- Ledger
 

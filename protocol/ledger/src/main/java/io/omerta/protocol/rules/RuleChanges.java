@@ -3,8 +3,10 @@ package io.omerta.protocol.rules;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /** The rules that a scenario or an owner has set, with their values. */
+@API(status = API.Status.INTERNAL)
 public record RuleChanges(Map<ProtocolRule, Long> values) {
     public static final RuleChanges NONE = new RuleChanges(Collections.emptyMap());
 

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A value for each {@link ProtocolRule}. Immutable. Whoever takes values from a user also asks {@link Contradiction#in}. */
+@API(status = API.Status.INTERNAL)
 public final class RuleSet {
     private static final long MILLION = 1_000_000;
 

@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /** What a rule measures. Each value is a whole number of the smallest step. */
+@API(status = API.Status.INTERNAL)
 public enum RuleUnit {
     /** In milliseconds. */
     DURATION("duration", "in ms, s, min, h or d"),

@@ -1,8 +1,10 @@
 package io.omerta.protocol.rules;
 
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /** A kind of simulation, which runs only some of a node's decisions. */
+@API(status = API.Status.INTERNAL)
 public enum Scope {
     SESSIONS,
     PLAN,

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Decides when a steward raises the grant, and how fast it releases the admissions that its owner has approved.
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param admissionsMin so many approved admissions are released in any period
  * @param growthPercent more are released only up to this share of the other members
  */
+@API(status = API.Status.INTERNAL)
 public record MonetaryPolicy(
         long grantMaxMicros, int raisePercent, int periodDays, int admissionsMin, int growthPercent) {
     public static final MonetaryPolicy DEFAULT = new MonetaryPolicy(640_000_000, 10, 30, 3, 15);
@@ -78,6 +80,7 @@ public record MonetaryPolicy(
     }
 
     /** The decisions of all stewards that count in a history, by day. Equal ones of one day are merged. */
+    @API(status = API.Status.INTERNAL)
     public static List<Decision> decisions(History history) {
         Map<Decision, Integer> counts = new LinkedHashMap<>();
         history.acts().forEach(act -> {
@@ -100,6 +103,7 @@ public record MonetaryPolicy(
      *
      * @param members those that are listed with a grant
      */
+    @API(status = API.Status.INTERNAL)
     public Reading read(History history, Collection<PeerId> members, long grantMicros, int waiting, long day) {
         long[] balances = members.stream()
                 .mapToLong(history.ledger()::balanceMicros)
