@@ -8,6 +8,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.PeerId;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A scenario of sessions that runs in the simulator and on live nodes, which begin with the same keys, offices, money and clocks. */
@@ -128,7 +130,7 @@ public final class ComparedScenario {
         List<PeerId> peers = founding.members();
         log.println("starting " + peers.size() + " live nodes, which then run for "
                 + TimeUnit.NANOSECONDS.toSeconds(durationNanos) + " s");
-        Devnet devnet = Devnet.found(folder, founding, machines());
+        Devnet devnet = found(folder, founding);
         ScenarioClock clock = new ScenarioClock(TimeUnit.MILLISECONDS.toNanos(founding.timeMillis()));
         SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);
         SessionTally tally = new SessionTally(
@@ -170,7 +172,7 @@ public final class ComparedScenario {
         isGiven.put("metered.listed", members.listed() != null);
         isGiven.put("ledger.backups", !sessions.ledger().backups().isEmpty());
         Stream<String> rules = sessions.ruleSet().changed().stream()
-                .filter(rule -> !rule.isParameter() && rule != ProtocolRule.GRACE && rule != ProtocolRule.MEMBER_TRUST)
+                .filter(rule -> rule.isAgreed() && !rule.isParameter() && rule != ProtocolRule.GRACE)
                 .map(rule -> "rules." + rule.key());
         return Stream.concat(
                         isGiven.entrySet().stream().filter(Map.Entry::getValue).map(key -> "workload." + key.getKey()),
@@ -184,7 +186,17 @@ public final class ComparedScenario {
         return SimulatedSessions.run(scenario, sessions, durationNanos, seed, draws);
     }
 
-    private Founding founding(SimulatedSessions run) {
+    /** Makes the folders of the live nodes, whose owners set the scenario's rules. The trust in members is part of {@link #machines}. */
+    Devnet found(Path folder, Founding founding) {
+        RuleSet rules = sessions.ruleSet();
+        String own = rules.changed().stream()
+                .filter(rule -> !rule.isAgreed() && rule != ProtocolRule.MEMBER_TRUST)
+                .map(rule -> rule.key() + ": " + rules.text(rule))
+                .collect(Collectors.joining(", ", "{", "}"));
+        return Devnet.found(folder, founding, machines(), own);
+    }
+
+    Founding founding(SimulatedSessions run) {
         SessionFounding simulated = run.founding();
         Members offices = Objects.requireNonNull(run.ledgers().members());
         return new Founding(

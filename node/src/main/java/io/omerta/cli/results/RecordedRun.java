@@ -14,6 +14,7 @@ import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.compare.RunComparison;
 import io.omerta.scenarios.run.folder.RunDirectory;
@@ -63,7 +64,8 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
         refuseEarlierProtocol(directory);
         // Programs that kept no copies of its files have left them beside the scenario.
         boolean keepsFiles = Files.isDirectory(directory.resolve(RunDirectory.INPUTS));
-        Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
+        ScenarioFolder home = ScenarioFolder.ofStoredRun(
+                keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling(""));
         try {
             String text = Files.readString(file);
             List<String> changes = new ArrayList<>(namingItsVariant(directory, text));

@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.load.LostChanges;
+import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
@@ -144,6 +145,7 @@ record ScenarioSeries(
 
     /** The command that runs one of them alone. */
     RunCommandLine commandLine(Item item) {
-        return new RunCommandLine(arguments, item.file().toString(), "", overrides);
+        return new RunCommandLine(
+                arguments, item.file().toString(), "", SuiteLoader.overridesOf(item.scenario(), overrides));
     }
 }

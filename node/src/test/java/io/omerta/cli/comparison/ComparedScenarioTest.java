@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.devnet.Devnet;
+import io.omerta.protocol.rules.ProtocolRule;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +56,21 @@ class ComparedScenarioTest {
     void rulesThatTheComparedLiveNodesLackAreNamed() throws IOException {
         assertEquals(
                 List.of("rules.fee"),
-                ComparedScenario.load(file(ONE_RENTAL), "rules={fee: 0 cr, grace: 7 d, ahead_max: 30 s}")
+                ComparedScenario.load(
+                                file(ONE_RENTAL), "rules={fee: 0 cr, grace: 7 d, ahead_max: 30 s, seal_pause: 1 h}")
                         .onlySimulated());
+    }
+
+    @Test
+    void theLiveNodesHaveTheRulesThatOwnersCanSet() throws IOException {
+        ComparedScenario compared = ComparedScenario.load(
+                file(ONE_RENTAL), "rules={seal_pause: 1 h, allowance_share: 5 %, member_trust: 2 h}");
+        try (Devnet devnet = compared.found(temporary, compared.founding(compared.simulated(0)))) {
+            RuleSet rules = NodeConfig.read(devnet.folders().getLast().config()).rules();
+
+            assertEquals("1 h", rules.text(ProtocolRule.SEAL_PAUSE));
+            assertEquals("0.05", rules.text(ProtocolRule.ALLOWANCE_SHARE));
+        }
     }
 
     @Test

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordedRunTest {
-    private static final String NETWORK =
-            """
+    private static final String NETWORK = """
             name: two-towns
             title: Two towns
             source: made up
@@ -46,8 +45,7 @@ class RecordedRunTest {
             connections: [{key: dc, name: DC, share: 1}]
             """;
 
-    private static final String SCENARIO =
-            """
+    private static final String SCENARIO = """
             schema_version: 1
             replications: 2
             duration: 5 s
@@ -55,8 +53,7 @@ class RecordedRunTest {
             workload: {type: ping, interval: 1 s}
             """;
 
-    private static final String VARIANTS =
-            """
+    private static final String VARIANTS = """
             variants: [{name: few}, {name: many, set: {network.nodes: 8}}]
             expect:
               - {variant: few, metric: network.sent, at_most: 0}
@@ -79,6 +76,24 @@ class RecordedRunTest {
                 "--out",
                 folder.resolve("out").toString());
         return latest();
+    }
+
+    @Test
+    void aRunOpensWithParametersThatANewScenarioMayNotHave() throws IOException {
+        Path file = Files.writeString(folder.resolve("rental.yaml"), """
+                schema_version: 3
+                replications: 1
+                duration: 10 min
+                network: {preset: omerta, nodes: 4}
+                workload: {type: sessions, sessions: 1, session_duration: 20 s, parameters: {OFFER_LIFE: 59 s}}
+                """);
+        run(0, "run", file.toString(), "--out", folder.resolve("out").toString());
+        Path stored = latest().resolve("scenario.resolved.yaml");
+        Files.writeString(stored, Files.readString(stored).replace("OFFER_LIFE: 59 s", "OFFER_LIFE: 7 s"));
+
+        String opened = RecordedRun.open(latest()).scenario().resolvedYaml();
+        assertTrue(opened.contains("OFFER_LIFE: 7 s"), opened);
+        run(3, "validate", stored.toString());
     }
 
     /** The command that a verdict prints to repeat a replication makes such a run. */

@@ -20,16 +20,13 @@ class LimitsOfRunsTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             simblock/propagation-2015 | network.nodes=30;workload.interval=30000 d | a run has 146 years
             economics/double-spend-race | economy.between_regions=400 d | a run has 146 years
             economics/metropolis | economy.money.mint_factor=1e12 | lower economy.money.mint_factor
             economics/metropolis | economy.money={mint_factor: 0, opening_stock: 1e300} | or opening_stock
             commit/commit | workload.parameters.PATIENCE=0 s | make the zero timeout or interval positive
-            protocol/happy-path | workload.parameters.RECEIPT_EVERY=0 s | time stands still
+            protocol/happy-path | workload.changes=[{transaction: 01@2, replace: RECEIPT_EVERY = 10, with: RECEIPT_EVERY = 0}] | time stands still
             """)
     void oneMessageNamesTheLimit(String scenario, String changes, String told) {
         List<String> arguments = new ArrayList<>(List.of(

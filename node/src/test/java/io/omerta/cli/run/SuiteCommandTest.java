@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +75,34 @@ class SuiteCommandTest {
                         "run",
                         folder.resolve("suite.yaml").toString()));
         assertTrue(transcript.err().contains("run it with: omerta suite "), transcript.err());
+    }
+
+    @Test
+    void theCommandOfOneScenarioLacksTheRulesThatItDoesNotRead() throws IOException {
+        write("one.yaml", "one", "100");
+        SmallScenario.write(
+                folder,
+                "two.yaml",
+                "schema_version: 3\nreplications: 1\neconomy: {type: nodes, days: 2, groups: [{name: all, count: 3, sells: {}}]}\n");
+
+        suite(SUITE, "--set=workload.parameters.AHEAD_MAX=20s");
+
+        assertEquals(List.of(), changesToRepeat("one"));
+        assertEquals(List.of("--set rules.ahead_max=20s"), changesToRepeat("two"));
+    }
+
+    private List<String> changesToRepeat(String scenario) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("out").resolve(scenario))) {
+            String page = Files.readString(files.filter(file -> file.endsWith("index.html"))
+                    .findFirst()
+                    .orElseThrow());
+            return Pattern.compile("--set [\\w.=]+")
+                    .matcher(page)
+                    .results()
+                    .map(MatchResult::group)
+                    .distinct()
+                    .toList();
+        }
     }
 
     @Test

@@ -50,7 +50,7 @@ record SessionAttacker(SessionsSpec spec, Scenario scenario) implements RuleKeys
 
     @Override
     public PlanVocabulary vocabulary() {
-        return new SessionVocabulary(new ScenarioParts(scenario));
+        return new SessionVocabulary(spec.ruleSet(), new ScenarioParts(scenario));
     }
 
     @Override

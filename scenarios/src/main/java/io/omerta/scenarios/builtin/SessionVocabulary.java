@@ -2,6 +2,7 @@ package io.omerta.scenarios.builtin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.scenarios.load.ScenarioParts;
 import io.omerta.scenarios.load.schema.DepartureSchema;
 import io.omerta.scenarios.workload.PlanVocabulary;
@@ -26,7 +27,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The moves of a plan against {@code sessions}: departures from the protocol, built-in attacks, and sessions of the attacker's node. */
-record SessionVocabulary(ScenarioParts parts) implements PlanVocabulary {
+record SessionVocabulary(RuleSet ruleSet, ScenarioParts parts) implements PlanVocabulary {
     private static final String TYPE = "type";
     private static final String NODES = "nodes";
     private static final String BEHAVE = "behave";
@@ -36,7 +37,7 @@ record SessionVocabulary(ScenarioParts parts) implements PlanVocabulary {
 
     @Override
     public String rules() {
-        return ProtocolRules.V3;
+        return ProtocolRules.under(ruleSet);
     }
 
     @Override
@@ -81,10 +82,11 @@ record SessionVocabulary(ScenarioParts parts) implements PlanVocabulary {
             switch (move.path(TYPE).asText()) {
                 case BEHAVE -> changes.add(ScenarioChange.add(SessionAttacker.FAULTY, without(move, TYPE)));
                 case LOCK -> changes.add(ScenarioChange.add(SessionAttacker.LOCKS, without(move, TYPE)));
-                default -> parts.read(LIARS.type(), NODES, move.path(NODES).toString())
-                        .forEach(node -> departures
-                                .computeIfAbsent(node, any -> new ArrayList<>())
-                                .add(without(move, NODES)));
+                default ->
+                    parts.read(LIARS.type(), NODES, move.path(NODES).toString())
+                            .forEach(node -> departures
+                                    .computeIfAbsent(node, any -> new ArrayList<>())
+                                    .add(without(move, NODES)));
             }
         }
         int number = 0;

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.campaign;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.protocol.rules.Ruled;
 import io.omerta.reports.WholeFile;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.hunt.FoundScenario;
@@ -73,6 +74,7 @@ public final class EconomyTarget implements PlanTarget {
         this.keptShare = Adversary.of(scenario).servedShare();
         ScenarioDraft world = Minimiser.withoutDefaults(trials.draft(EconomyTrials.NO_ATTACK));
         this.language = new StrategyLanguage(
+                Ruled.rulesOf(study),
                 "The economy: " + world.yaml("economy") + "\nYou steer the group " + attackers() + ". A plan wins if "
                         + goal() + ".",
                 study.days());

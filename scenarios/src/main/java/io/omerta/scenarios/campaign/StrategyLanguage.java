@@ -2,6 +2,7 @@ package io.omerta.scenarios.campaign;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.scenarios.trader.StrategyJson;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
@@ -19,7 +20,7 @@ import java.util.List;
  *
  * @param world who trades, and what wins
  */
-record StrategyLanguage(String world, int days) implements PlanLanguage {
+record StrategyLanguage(RuleSet rules, String world, int days) implements PlanLanguage {
     static final int STRATEGIES_MAX = 12;
     static final String FROM_DAY = "from_day";
 
@@ -30,7 +31,7 @@ record StrategyLanguage(String world, int days) implements PlanLanguage {
                 A job that no member serves to its end goes to a cloud. Consumers prefer cheap providers, but avoid those \
                 that broke a session off or that others complain about.
                 """
-                + ProtocolRules.V3
+                + ProtocolRules.under(rules)
                 + world
                 + "\nA plan is a JSON list of up to " + STRATEGIES_MAX
                 + " strategies for your group; further ones are ignored."

@@ -128,7 +128,9 @@ public final class ScenarioLoader {
         return loadText(name, text, new ScenarioFolder(directory), overrides);
     }
 
-    static Scenario loadText(String name, String text, ScenarioFolder folder, List<String> overrides) {
+    /** The same with the files of a folder as they were first read. */
+    @API(status = API.Status.INTERNAL)
+    public static Scenario loadText(String name, String text, ScenarioFolder folder, List<String> overrides) {
         return new ScenarioLoader(folder, false).read(name, TextFile.ofText(text), overrides);
     }
 
@@ -261,6 +263,7 @@ public final class ScenarioLoader {
 
     private SchemaNode.@Nullable Bound<Fields> readTree(YamlNode tree, Problems found) {
         Names names = new Names(found);
+        names.share(ScenarioFolder.class, folder);
         SchemaNode.Bound<Fields> bound;
         try {
             bound = ScenarioSchema.ROOT.read(

@@ -104,10 +104,16 @@ public final class SuiteLoader {
                 .filter(override -> selector(override).isEmpty())
                 .toList();
         Scenario scenario = read(file, general);
-        List<String> own = overrides.stream()
-                .flatMap(override -> in(scenario, override).stream())
-                .toList();
+        List<String> own = overridesOf(scenario, overrides);
         return own.equals(general) ? scenario : read(file, own);
+    }
+
+    /** Those overrides of a suite that one of its scenarios takes, as a run of it alone needs them. */
+    @API(status = API.Status.INTERNAL)
+    public static List<String> overridesOf(Scenario member, List<String> overrides) {
+        return overrides.stream()
+                .flatMap(override -> in(member, override).stream())
+                .toList();
     }
 
     /** @throws InvalidInputException if {@link #member} has left an override out of every scenario */

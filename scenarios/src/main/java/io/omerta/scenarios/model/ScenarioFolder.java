@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class ScenarioFolder {
     private final Path path;
+    private final boolean isOfStoredRun;
     private final Map<Path, byte[]> contents = new TreeMap<>();
     private final Map<Path, String> hashes = new TreeMap<>();
     private final Map<Path, List<Path>> listings = new TreeMap<>();
@@ -27,7 +28,23 @@ public final class ScenarioFolder {
     }
 
     public ScenarioFolder(Path path) {
+        this(path, false);
+    }
+
+    private ScenarioFolder(Path path, boolean isOfStoredRun) {
         this.path = path;
+        this.isOfStoredRun = isOfStoredRun;
+    }
+
+    /** For a scenario that has run already, and so must open with values that a new one may not have. */
+    @API(status = API.Status.INTERNAL)
+    public static ScenarioFolder ofStoredRun(Path path) {
+        return new ScenarioFolder(path, true);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public boolean isOfStoredRun() {
+        return isOfStoredRun;
     }
 
     /** Of the folder in which a file lies. */

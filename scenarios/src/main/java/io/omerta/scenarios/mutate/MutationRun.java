@@ -1,6 +1,7 @@
 package io.omerta.scenarios.mutate;
 
 import io.omerta.protocol.language.mutate.Condition;
+import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.mutate.MutantTrial.Subject;
@@ -131,7 +132,10 @@ public final class MutationRun {
         RunContext.RunProgress progress = (variant, completed, total, events) ->
                 whole.progress().progress(scenario.name(), place, scenarios.size(), events);
         return whole.with(new RunCommandLine(
-                        command.arguments(), scenario.inputs().get(0).path(), "", command.overrides()))
+                        command.arguments(),
+                        scenario.inputs().get(0).path(),
+                        "",
+                        SuiteLoader.overridesOf(scenario, command.overrides())))
                 .with(progress);
     }
 }

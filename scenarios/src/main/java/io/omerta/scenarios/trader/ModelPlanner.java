@@ -9,7 +9,6 @@ import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
-import io.omerta.sim.agents.llm.ProtocolRules;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +45,11 @@ final class ModelPlanner implements Planner {
     }
 
     /** What a trader is told. */
-    static String rules(SteeredTrader.ByModel trader, boolean tellsRules) {
+    static String rules(SteeredTrader.ByModel trader, String protocol) {
         return String.format(
                 Locale.ROOT,
                 RULES,
-                tellsRules ? ProtocolRules.V3 : "",
+                protocol,
                 trader.everyDays(),
                 StrategyJson.explanation(),
                 NOTES_MAX,

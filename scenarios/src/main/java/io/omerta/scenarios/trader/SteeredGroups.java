@@ -1,11 +1,13 @@
 package io.omerta.scenarios.trader;
 
+import io.omerta.protocol.rules.Ruled;
 import io.omerta.protocol.v3.node.MonetaryPolicy;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramCommand;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.node.Authority;
@@ -86,7 +88,7 @@ public final class SteeredGroups implements AutoCloseable {
                         new ModelPlanner(
                                 model.mind(),
                                 group,
-                                ModelPlanner.rules(model, tellsRules),
+                                ModelPlanner.rules(model, tellsRules ? ProtocolRules.under(Ruled.rulesOf(study)) : ""),
                                 ModelPlanner.tool(),
                                 asked));
             case SteeredTrader.ByProgram own -> team(group, own, study, planner(own.program(), group, streams));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
@@ -136,7 +137,8 @@ class LegalPlansIT {
 
     @Test
     void everyInstanceOfTheSchemaOfAnEconomyIsLegal() {
-        LlmAttacker attacker = new LlmAttacker(new StrategyLanguage("", 730), MIND, SchemaInstances.model(random));
+        LlmAttacker attacker =
+                new LlmAttacker(new StrategyLanguage(RuleSet.STANDARD, "", 730), MIND, SchemaInstances.model(random));
         for (int i = 0; i < (PLANS == 0 ? 40 : PLANS); i++) {
             assertEquals("", attacker.propose().problem());
         }

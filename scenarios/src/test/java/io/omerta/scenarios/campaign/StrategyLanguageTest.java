@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.scenarios.load.ModelLoader;
 import io.omerta.scenarios.trader.StrategyJson;
 import io.omerta.sim.agents.llm.ChatPort;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StrategyLanguageTest {
-    private final StrategyLanguage language = new StrategyLanguage("", 730);
+    private final StrategyLanguage language = new StrategyLanguage(RuleSet.STANDARD, "", 730);
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -57,7 +58,7 @@ class StrategyLanguageTest {
 
             assertEquals(
                     plan,
-                    new StrategyLanguage("", days)
+                    new StrategyLanguage(RuleSet.STANDARD, "", days)
                             .parse(Json.tree(plan).toString(), "")
                             .entries());
         }

@@ -104,6 +104,26 @@ class AgentsOnV3Test {
     }
 
     @Test
+    void aModelIsToldTheValuesOfChangedRules() {
+        List<Question> asked = new CopyOnWriteArrayList<>();
+        try (ModelServer server = new ModelServer(question -> {
+            asked.add(question);
+            return new Choice("wait", "{}");
+        })) {
+            RecordedScenario.run(scenario("""
+                    rules: {fee: 0.5 cr, ahead_max: 5 min, testimony_pause: 1 h, seal_pause: 2 d}
+                    agents:
+                      conversations: {mode: live}
+                      members: [{name: buyer, nodes: [node_4], decides: {type: llm, model: m, goal: Rent., base_url: "%s"}}]
+                    """.formatted(server.address())));
+        }
+
+        for (String told : List.of("burns 0.5 cr", "after 5 min unpaid", "at most every 1 h", "decided, every 2 d")) {
+            assertTrue(asked.getFirst().system().contains(told), told);
+        }
+    }
+
+    @Test
     void aModelInEachRoleReadsTheRulesOfV3AndIsOfferedOnlyAnOwnersActions() {
         List<Question> asked = new CopyOnWriteArrayList<>();
         try (ModelServer server = new ModelServer(question -> {

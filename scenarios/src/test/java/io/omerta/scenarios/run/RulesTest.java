@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -134,6 +135,43 @@ class RulesTest {
         assertRefused(
                 "rules.offer_life (20 s)",
                 () -> Runs.scenario(SESSIONS, "rules.offer_timeout=20 s", "workload.parameters.OFFER_LIFE=20 s"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RIVAL_WAIT=20 min, rules.rival_wait (20 min) must be below rules.start_soon (10 min)",
+        "OFFER_LIFE=5 s, rules.offer_timeout (10 s) must be below rules.offer_life (5 s)",
+        "AHEAD_MAX=500 ms, workload.parameters.AHEAD_MAX must be 1 s to 1 h"
+    })
+    void aParameterIsCheckedAsItsRuleIs(String parameter, String refusal) {
+        for (String kind : List.of("sessions", "club", "plan")) {
+            assertRefused(
+                    refusal,
+                    () -> Runs.scenario(
+                            Objects.requireNonNull(SCENARIOS.get(kind)), "workload.parameters." + parameter));
+        }
+    }
+
+    @Test
+    void aGroupWithAStrategyLowersItsPriceByTheRules() {
+        String text = """
+                schema_version: 3
+                replications: 1
+                economy:
+                  type: nodes
+                  days: 20
+                  groups:
+                    - {name: others, count: 4, sells: {price: 1 cr}, decides: {type: node, pricing: fixed}}
+                    - name: spenders
+                      count: 2
+                      buys: {per_day: 1, hours: 4}
+                      sells: {price: 4 cr}
+                      decides: {type: schedule, strategies: [{price_percent: 100}]}
+                """;
+
+        assertNotEquals(
+                Runs.metrics(Runs.run(Runs.scenario(text, "rules.price_fall=0"))),
+                Runs.metrics(Runs.run(Runs.scenario(text, "rules.price_fall=0.5"))));
     }
 
     @Test

@@ -97,6 +97,11 @@ public final class Devnet implements AutoCloseable {
      * @throws NodeRefusedException as above
      */
     public static Devnet found(Path folder, Founding founding, String machines) {
+        return found(folder, founding, machines, "{}");
+    }
+
+    /** The same with that value of the key {@code rules}. */
+    public static Devnet found(Path folder, Founding founding, String machines, String rules) {
         SecureRandom random = new SecureRandom();
         byte[] secret = new byte[NetworkKey.BYTES];
         random.nextBytes(secret);
@@ -109,7 +114,7 @@ public final class Devnet implements AutoCloseable {
             Signer signer = node.create(key, identity.toByteArray(), null, random);
             new StewardFile(node).write(first);
             node.found(Chain.begin(founding.timeMillis(), signer, new Sha256Hasher()), terms);
-            configure(node, CONFIG + "machines: " + machines + "\n");
+            configure(node, CONFIG + "machines: " + machines + "\nrules: " + rules + "\n");
             folders.add(node);
         }
         return new Devnet(founding, folders);

@@ -60,6 +60,7 @@ class OwnRulesTest {
                 .contains("rules.risk_release (14 d) must not exceed rules.risk_period (7 d)"));
         assertTrue(refusal("rules: {price_fall: 3}").contains("price_fall must be 0 to 1, but is 3"));
         assertTrue(refusal("rules: {complaint_life: 30}").contains("in ms, s, min, h or d"));
+        assertTrue(refusal("rules: {risk_budget: -1}").contains("must not be negative"));
         assertTrue(refusal("rules: {price_fal: 0.1}").contains("did you mean rules.price_fall?"));
     }
 }

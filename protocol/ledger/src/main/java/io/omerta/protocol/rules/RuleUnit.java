@@ -52,6 +52,9 @@ public enum RuleUnit {
 
     /** @throws IllegalArgumentException with what is allowed */
     public long parse(String text) {
+        if (text.startsWith("-")) {
+            throw new IllegalArgumentException("it must not be negative");
+        }
         Matcher written = WRITTEN.matcher(text);
         for (Symbol symbol : written.matches() ? symbols() : List.<Symbol>of()) {
             if (symbol.text().equals(written.group(2))) {

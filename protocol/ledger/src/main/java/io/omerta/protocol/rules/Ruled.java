@@ -9,4 +9,9 @@ public interface Ruled {
     Scope scope();
 
     RuleSet ruleSet();
+
+    /** Those of a workload or study; the standard ones if it reads none. */
+    static RuleSet rulesOf(Object simulation) {
+        return simulation instanceof Ruled ruled ? ruled.ruleSet() : RuleSet.STANDARD;
+    }
 }

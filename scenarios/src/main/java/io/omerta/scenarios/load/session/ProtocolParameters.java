@@ -5,7 +5,9 @@ import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -22,7 +24,9 @@ import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +43,8 @@ public final class ProtocolParameters {
      * @param text a number; of milliseconds if it is a duration
      */
     public record Given(String text, boolean isDuration) {}
+
+    private record RuleSpans(Map<ProtocolRule, Span> spans) {}
 
     private static final SchemaNode<Given> VALUE = new EitherSchema<>(List.of(
             new Form<>(Shape.NUMBER, new NumberSchema(Range.atLeast(0)).map(ProtocolParameters::number)),
@@ -98,7 +104,36 @@ public final class ProtocolParameters {
                 fine = false;
             }
         }
-        return fine ? given : null;
+        return fine && checkRules(given, node, reading) ? given : null;
+    }
+
+    /** A parameter that is a rule has that rule's limits, and is left for {@link RulesSchema#check} to compare with the others. */
+    private static boolean checkRules(Map<String, Given> given, YamlNode node, Reading reading) {
+        if (reading.names()
+                .shared(ScenarioFolder.class, new ScenarioFolder(Path.of("")))
+                .isOfStoredRun()) {
+            return true;
+        }
+        Map<ProtocolRule, Span> spans = new EnumMap<>(ProtocolRule.class);
+        boolean fine = true;
+        for (ProtocolRule rule : ProtocolRule.values()) {
+            Given value = rule.isParameter() ? given.get(rule.name()) : null;
+            if (value != null) {
+                spans.put(rule, span(node, rule.name()));
+                if (!rule.allows(Long.parseLong(value.text()))) {
+                    reading.problem(
+                            span(node, rule.name()), PATH + "." + rule.name() + " must be " + rule.limits(), "");
+                    fine = false;
+                }
+            }
+        }
+        reading.names().share(RuleSpans.class, new RuleSpans(spans));
+        return fine;
+    }
+
+    /** Where parameters have set rules. */
+    static Map<ProtocolRule, Span> ruleSpans(Reading reading) {
+        return reading.names().shared(RuleSpans.class, new RuleSpans(Map.of())).spans();
     }
 
     private static Span span(YamlNode node, String key) {

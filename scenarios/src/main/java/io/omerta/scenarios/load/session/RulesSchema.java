@@ -137,10 +137,7 @@ public final class RulesSchema {
      * @param name of its workload or economy, for messages
      */
     public static void check(Fields scenario, @Nullable Ruled subject, String name) {
-        Written written = scenario.find(RULES);
-        if (written == null) {
-            return;
-        }
+        Written written = Objects.requireNonNullElse(scenario.find(RULES), new Written(RuleChanges.NONE, Map.of()));
         written.spans().forEach((rule, span) -> {
             if (subject == null || !rule.scopes().contains(subject.scope())) {
                 scenario.reading()
@@ -151,13 +148,16 @@ public final class RulesSchema {
                                         + readers(rule).replace("economy", "an economy of type nodes"));
             }
         });
-        if (subject == null) {
+        Map<ProtocolRule, Span> spans = new EnumMap<>(ProtocolRule.class);
+        spans.putAll(ProtocolParameters.ruleSpans(scenario.reading()));
+        spans.putAll(written.spans());
+        if (subject == null || spans.isEmpty()) {
             return;
         }
         RuleSet rules = subject.ruleSet();
         for (Contradiction pair : Contradiction.in(rules)) {
             Stream.of(pair.lower(), pair.higher())
-                    .map(written.spans()::get)
+                    .map(spans::get)
                     .filter(Objects::nonNull)
                     .limit(1)
                     .forEach(span -> scenario.reading().problem(span, pair.message(rules), "change one of the two"));

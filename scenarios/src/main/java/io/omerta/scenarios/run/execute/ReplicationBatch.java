@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run.execute;
 
 import io.omerta.scenarios.live.ModelAccess;
+import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.FoundReplication;
@@ -156,7 +157,8 @@ public final class ReplicationBatch {
                 RandomStreams.replicationSeed(task.scenario().seed(), task.replication()),
                 own.getCause());
         AgentFailure.tell(task.scenario().name(), task.variant(), alone);
-        List<String> overrides = new ArrayList<>(context.command().overrides());
+        List<String> overrides = new ArrayList<>(
+                SuiteLoader.overridesOf(task.scenario(), context.command().overrides()));
         overrides.addAll(task.changes());
         return new FailedRun(
                 task.scenario().name(),

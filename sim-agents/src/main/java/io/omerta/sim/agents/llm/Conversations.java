@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.llm;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.agents.decision.DecisionModel;
 import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.agents.decision.NoDecisionException;
@@ -142,13 +143,20 @@ public final class Conversations {
      * @param lockMinutes the usual length of a lock
      */
     public DecisionModel model(LlmMind mind, String agent, long lockMinutes) {
+        return model(mind, agent, RuleSet.STANDARD, lockMinutes);
+    }
+
+    /** The same among nodes with other rules. */
+    @API(status = API.Status.INTERNAL)
+    public DecisionModel model(LlmMind mind, String agent, RuleSet protocol, long lockMinutes) {
         if (rules.mode() == Mode.OFF) {
             return request -> {
                 throw new NoDecisionException("conversations are off");
             };
         }
         Budget own = new Budget("agent " + agent, mind.budget());
-        return new LlmPolicy(mind, own, CommonDialect.before(port(mind, own)), new ExplainedPrompt(lockMinutes));
+        return new LlmPolicy(
+                mind, own, CommonDialect.before(port(mind, own)), new ExplainedPrompt(protocol, lockMinutes));
     }
 
     /** A model that advises one search; null if conversations are off. */
@@ -175,13 +183,11 @@ public final class Conversations {
     /** @param eachRequest stands between the retries and the server */
     private ChatPort port(LlmMind mind, Budget own, UnaryOperator<ChatPort> eachRequest) {
         Requests requests = new Requests(own, budget);
-        ChatPort answers =
-                switch (rules.mode()) {
-                    case LIVE -> live(mind.settings(), requests, eachRequest);
-                    case RECORD -> cassette.before(
-                            live(mind.settings(), requests, eachRequest), rules.origin(), requests);
-                    default -> cassette.before(null, rules.origin(), requests);
-                };
+        ChatPort answers = switch (rules.mode()) {
+            case LIVE -> live(mind.settings(), requests, eachRequest);
+            case RECORD -> cassette.before(live(mind.settings(), requests, eachRequest), rules.origin(), requests);
+            default -> cassette.before(null, rules.origin(), requests);
+        };
         return ProtocolRules.onlyInThisVersion(own.before(budget.before(answers)), rules, recordAgain);
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.llm;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.DecisionRequest;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param lockMinutes the usual length of a lock
  */
-record ExplainedPrompt(long lockMinutes) {
+record ExplainedPrompt(RuleSet rules, long lockMinutes) {
     /** A day, less the clock skew and the rounding of the usual end. */
     private static final long LONGEST_LOCK_MINUTES = 24 * 60 - 3;
 
@@ -35,7 +36,7 @@ record ExplainedPrompt(long lockMinutes) {
 
     ChatRequest request(LlmMind mind, DecisionRequest request) {
         String system = "You own one node of a simulated peer-to-peer network whose members rent VMs to each other. "
-                + ProtocolRules.V3.strip()
+                + ProtocolRules.under(rules).strip()
                 + """
 
                 You choose exactly one action at a time. Your node follows the protocol for everything else.

@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.node;
 
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.agents.decision.DecisionModel;
 import io.omerta.sim.agents.decision.Mind;
 import io.omerta.sim.agents.decision.ModelledMind;
@@ -25,12 +26,14 @@ import java.util.concurrent.TimeUnit;
 final class AgentModels {
     private final Conversations conversations;
     private final long seed;
+    private final RuleSet rules;
     private final long lockMinutes;
 
     /** @param seed of the replication */
     AgentModels(Conversations conversations, long seed, SessionsSpec sessions) {
         this.lockMinutes =
                 Math.max(1, TimeUnit.NANOSECONDS.toMinutes(sessions.metered().lockNanos()));
+        this.rules = sessions.ruleSet();
         this.conversations = conversations;
         this.seed = seed;
     }
@@ -63,7 +66,7 @@ final class AgentModels {
             return new RecordedPolicy(recorded, agent, seed);
         }
         if (mind instanceof LlmMind llm) {
-            return conversations.model(llm, agent, lockMinutes);
+            return conversations.model(llm, agent, rules, lockMinutes);
         }
         throw new IllegalStateException("no model for a mind of type " + mind.type());
     }

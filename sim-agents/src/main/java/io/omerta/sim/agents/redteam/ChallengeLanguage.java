@@ -38,8 +38,7 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     private static final String RULES = """
             You test a payment protocol for its developers, as the attacker in a simulation. Nodes and money are simulated.
 
-            """ + ProtocolRules.V3 + """
-            In this challenge:
+            %sIn this challenge:
             - A defence may be missing.
             - Your statements reach any node that is online at once, also across a split. Ledgers are read five days after the last lock is due.
             - These losses are outside the guarantees and do not win: a firm, unsealed payment if the steward is yours, or over a third \
@@ -50,7 +49,7 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     /** The rules, the challenge, and the moves with meanings, units and bounds. */
     @Override
     public String briefing() {
-        StringBuilder text = new StringBuilder(RULES)
+        StringBuilder text = new StringBuilder(RULES.formatted(ProtocolRules.under(challenge.ruleSet())))
                 .append(hasLongRentals() ? RULES_OF_LONG_RENTALS : "")
                 .append('\n')
                 .append(challenge.briefing());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.DecisionRequest;
 import io.omerta.sim.agents.decision.Domain;
@@ -39,7 +40,7 @@ class PromptVersionsTest {
             false);
     private static final LlmMind MIND = new LlmMind("Rent.", SETTINGS, Budget.Limits.NONE, Mind.Evidence.LIVE);
     private static final long NOW_MILLIS = 9_000_000;
-    private final ExplainedPrompt prompt = new ExplainedPrompt(90);
+    private final ExplainedPrompt prompt = new ExplainedPrompt(RuleSet.STANDARD, 90);
 
     private static DecisionRequest request(long count, long total) {
         Observation.Activity ended = new Observation.Activity(
@@ -167,10 +168,7 @@ class PromptVersionsTest {
 
     @Test
     void cachedTokensArePricedAndRecorded() throws Exception {
-        ChatReply reply = new AnthropicMessages()
-                .reply(
-                        Json.read(
-                                """
+        ChatReply reply = new AnthropicMessages().reply(Json.read("""
       {"content": [], "stop_reason": "end_turn", "usage": {"input_tokens": 10, "output_tokens": 5,
        "cache_read_input_tokens": 1000, "cache_creation_input_tokens": 200}}"""));
 

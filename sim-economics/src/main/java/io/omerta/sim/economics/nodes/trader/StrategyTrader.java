@@ -50,7 +50,9 @@ final class StrategyTrader implements Trader {
         if (self.isAway()) {
             return;
         }
-        byBalance = byBalance.nextDay(self.holdingMicros(), self.market().grantMicros());
+        byBalance = byBalance
+                .under(self.market().rules())
+                .nextDay(self.holdingMicros(), self.market().grantMicros());
         ask(self);
         long rentalMicros = team.strategy.get(RENTAL_HOURS) * team.others.lowestMicros();
         new Spree(team.strategy.get(EXTRA_RENTALS), team.strategy.get(RENTAL_HOURS))
