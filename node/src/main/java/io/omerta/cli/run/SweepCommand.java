@@ -39,6 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -214,6 +215,14 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     points.accept(new Point(result, earlier), number);
                     seconds += result.manifest().wallSeconds();
                 }
+            }
+            if (store != null) {
+                store.keepFor(sweep.points().stream()
+                        .map(Variant::scenario)
+                        .flatMap(point -> point.variants().isEmpty()
+                                ? Stream.of(point)
+                                : point.variants().stream().map(Variant::scenario))
+                        .map(store::name));
             }
             int known = sweep.points().size() - missing.size();
             if (known > 0) {

@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ public final class PartFile implements AutoCloseable {
     private final Path growing;
     private final FileChannel channel;
     private final Map<ReplicationKey, PartReader.Place> found = new HashMap<>();
+    private long headerBytes;
     private long end;
 
     /** Another process is running the part. */
@@ -190,11 +194,13 @@ public final class PartFile implements AutoCloseable {
         PartReader before = PartReader.read(growing, Channels.newInputStream(channel));
         if (before != null && before.header().isSameStudy(header)) {
             found.putAll(before.places());
+            headerBytes = before.headerBytes();
             end = before.end();
             channel.truncate(end);
         } else {
             channel.truncate(0);
             write((header.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
+            headerBytes = end;
         }
     }
 
@@ -242,6 +248,32 @@ public final class PartFile implements AutoCloseable {
                 .putInt((int) checksum.getValue())
                 .put(body.toByteArray())
                 .array();
+    }
+
+    /** In bytes. */
+    synchronized long size() {
+        return end;
+    }
+
+    /** Drops the replications of all other runs. Records only move towards the beginning, so none is overwritten before it is read. */
+    synchronized void retain(Set<String> runs) {
+        List<ReplicationKey> keys = found.keySet().stream()
+                .sorted(Comparator.comparingLong(
+                        key -> Objects.requireNonNull(found.get(key)).from()))
+                .toList();
+        try {
+            end = headerBytes;
+            for (ReplicationKey key : keys) {
+                byte[] content = runs.contains(key.run()) ? content(key) : null;
+                found.remove(key);
+                if (content != null) {
+                    add(key, content);
+                }
+            }
+            channel.truncate(end);
+        } catch (IOException e) {
+            throw unwritable(growing, e, "");
+        }
     }
 
     synchronized boolean has(ReplicationKey key) {

@@ -29,6 +29,7 @@ final class PartReader {
     private final Path file;
     private final StudyHeader header;
     private final Map<ReplicationKey, Place> places = new LinkedHashMap<>();
+    private final long headerBytes;
     private long end;
 
     /** Of the body of a record, in bytes. */
@@ -37,6 +38,7 @@ final class PartReader {
     private PartReader(Path file, StudyHeader header, long end) {
         this.file = file;
         this.header = header;
+        this.headerBytes = end;
         this.end = end;
     }
 
@@ -112,6 +114,10 @@ final class PartReader {
     /** Whether every replication of its part could be read. */
     boolean isComplete() {
         return places.size() >= Shard.parse(header.part()).sizeOf(header.replications());
+    }
+
+    long headerBytes() {
+        return headerBytes;
     }
 
     /** Where the last whole record ends, in bytes. */

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,8 @@ public final class ReplicationStore implements KnownReplications, AutoCloseable 
 
     /** The name of a run that must not be reused. */
     private static final String NEVER = "";
+
+    private static final long MOST_SPARE_BYTES = 256L << 20;
 
     private final PartFile file;
     private final AtomicInteger reused = new AtomicInteger();
@@ -63,6 +67,21 @@ public final class ReplicationStore implements KnownReplications, AutoCloseable 
     @Override
     public String name(Scenario scenario) {
         return ProgramSpec.mayReadUnlistedFiles(scenario) ? NEVER : identity(scenario);
+    }
+
+    /**
+     * Keeps the file from growing with every change of a scenario: a large one loses all that the sweep at hand cannot use.
+     *
+     * @param runs the names that the sweep has; not read while the file is small
+     */
+    public void keepFor(Stream<String> runs) {
+        keepFor(runs, MOST_SPARE_BYTES);
+    }
+
+    void keepFor(Stream<String> runs, long mostBytes) {
+        if (file.size() > mostBytes) {
+            file.retain(runs.collect(Collectors.toSet()));
+        }
     }
 
     /** Whether it holds a replication, without reading it. */

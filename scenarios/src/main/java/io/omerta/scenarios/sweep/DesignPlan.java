@@ -99,6 +99,7 @@ public record DesignPlan(Scenario scenario, Sweep sweep) implements StudyPlan {
                 missing.putIfAbsent(stored, task);
             }
         }
+        store.keepFor(names.values().stream());
         reused.accept(known);
         List<Map.Entry<ReplicationKey, Task>> tasks = List.copyOf(missing.entrySet());
         ReplicationBatch.run(

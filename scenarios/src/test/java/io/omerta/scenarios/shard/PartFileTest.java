@@ -20,7 +20,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +69,37 @@ class PartFileTest {
             }
             part.finish();
         }
+    }
+
+    @Test
+    void aLargeStoreKeepsOnlyWhatItsSweepCanUse() throws IOException {
+        Path file = folder.resolve("replications.cache");
+        List<String> runs = List.of("a", "b", "c", "d");
+        try (ReplicationStore store = ReplicationStore.at(file, "build")) {
+            runs.forEach(run -> store.offer(run, found(runs.indexOf(run))));
+            store.keepFor(Stream.of("b"));
+        }
+        long whole = Files.size(file);
+
+        try (ReplicationStore store = ReplicationStore.at(file, "build")) {
+            assertNotNull(store.find("a", 0));
+            store.keepFor(Stream.of("b", "d", "e"), whole - 1);
+            assertEquals(found(3).findings().observations(), observed(store, "d"));
+            store.offer("e", found(4));
+        }
+
+        assertTrue(Files.size(file) < whole);
+        try (ReplicationStore store = ReplicationStore.at(file, "build")) {
+            assertNull(store.find("a", 0));
+            assertNull(store.find("c", 0));
+            Map.of("b", 1, "d", 3, "e", 4)
+                    .forEach(
+                            (run, value) -> assertEquals(found(value).findings().observations(), observed(store, run)));
+        }
+    }
+
+    private static List<Observation> observed(ReplicationStore store, String run) {
+        return Objects.requireNonNull(store.find(run, 0)).findings().observations();
     }
 
     @Test
@@ -157,8 +190,9 @@ class PartFileTest {
     @Test
     void whatIsMissingIsNamedWithTheCommandThatRunsIt() {
         write(part("1-of-2.part"), header("1/2", "x"), FIRST);
-        String message = assertThrows(InvalidInputException.class, () -> FoundParts.read(List.of(folder))
-                        .requireAll())
+        String message = assertThrows(
+                        InvalidInputException.class,
+                        () -> FoundParts.read(List.of(folder)).requireAll())
                 .getMessage();
         assertTrue(message.startsWith("1 of 2 replications are missing, those of shard 2 of 2"), message);
         assertTrue(message.endsWith("omerta run a.yaml --shard 2/2"), message);
