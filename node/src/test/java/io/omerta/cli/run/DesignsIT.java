@@ -191,6 +191,23 @@ class DesignsIT {
                         .toList());
         assertEquals("economy.x", table("indices").getFirst().get("factor").asText());
         assertEquals(1, table("indices").getFirst().get("value").asDouble(), 1e-9);
+        assertTrue(table("indices").getFirst().get("low").asDouble() < 0.9, "eight points give no certainty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"values: [1, 5]", "values: [1, 3, 5]", "from: 1, to: 5, whole: true", "from: 1, to: 5"})
+    void morrisGivesTheEffectOfTheWholeRangeHoweverItIsWritten(String values) throws IOException {
+        write("sweep: {method: morris, trajectories: 4, metrics: [sum], factors: [{key: economy.x, " + values + "}]}");
+
+        user.omerta(0, "sweep ~/f.yaml");
+
+        assertEquals(3, table("indices").size());
+        for (JsonNode row : table("indices")) {
+            assertEquals(
+                    row.get("measure").asText().equals("sigma") ? 0 : 4,
+                    row.get("value").asDouble(),
+                    1e-4);
+        }
     }
 
     @ParameterizedTest
@@ -274,6 +291,10 @@ class DesignsIT {
                 .forEach(row -> assertEquals(6, row.get("value").asDouble(), 1e-9));
         user.omerta(0, "sweep ~/f.yaml", "sweep.method=latin-hypercube", "sweep.factors[0].from=4");
         assertEquals(20, table("impossible").size() + table("points").size());
+        assertEquals(
+                table("points").size(),
+                table("indices").getFirst().get("points").asInt());
+        assertSays(user.read("out/latest/index.html"), "from " + table("points").size() + " of 20 points");
         assertFalse(table("impossible").isEmpty());
         assertSays(user.omerta(3, "sweep ~/f.yaml", "sweep.method=sobol"), "Sobol indices need every point");
         assertSays(user.omerta(3, "sweep ~/f.yaml", "sweep.factors[0].key=economy.ex"), "unknown key \"ex\"");
@@ -296,6 +317,13 @@ class DesignsIT {
         assertEquals(7 * (eight - seven), eight - eighth);
         assertEquals(eight, ofAnotherModel);
         assertEquals(user.read("out/latest/metrics.csv") + user.read("out/latest/trace.sha256"), reused);
+    }
+
+    @Test
+    void aRangeOfACountIsToldToBeWhole() throws IOException {
+        write("sweep: {method: latin-hypercube, factors: [{key: seed, from: 1, to: 9}]}");
+
+        assertSays(user.omerta(3, "validate ~/f.yaml"), "whole: true");
     }
 
     @Test

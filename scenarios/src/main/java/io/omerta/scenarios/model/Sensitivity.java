@@ -71,6 +71,20 @@ public record Sensitivity(List<Factor> factors, Method method, long seed) {
             return choices == null ? Double.parseDouble(number(coordinate)) : choice(choices, coordinate);
         }
 
+        /** Where the value of a place lies in the range; listed values are evenly spaced. */
+        private double taken(double coordinate) {
+            if (choices != null) {
+                return rank(coordinate) / (choices.values().size() - 1);
+            }
+            if (!whole) {
+                return coordinate;
+            }
+            double value = rank(coordinate);
+            return logarithmic
+                    ? StrictMath.log(value / from) / StrictMath.log(to / from)
+                    : (value - from) / (to - from);
+        }
+
         private static int choice(Sweep.Axis choices, double coordinate) {
             int count = choices.values().size();
             return Math.min(count - 1, (int) (coordinate * count));
@@ -127,6 +141,13 @@ public record Sensitivity(List<Factor> factors, Method method, long seed) {
         double[] highest = new double[factors.size()];
         Arrays.fill(highest, 1);
         return List.of(new double[factors.size()], highest);
+    }
+
+    /** The place at which the values of a place lie: listed values and whole numbers are not everywhere in their ranges. */
+    public double[] taken(double[] place) {
+        return IntStream.range(0, place.length)
+                .mapToDouble(i -> factors.get(i).taken(place[i]))
+                .toArray();
     }
 
     /** The value of each factor at a place, as YAML. */

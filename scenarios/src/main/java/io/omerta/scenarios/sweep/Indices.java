@@ -66,7 +66,10 @@ final class Indices {
         }
         switch (sensitivity.method()) {
             case Sensitivity.Morris morris ->
-                screen(response, MorrisScreening.of(sensitivity.design(morris), outputs, scenario.confidence()));
+                screen(
+                        response,
+                        MorrisScreening.of(
+                                sensitivity.design(morris).as(sensitivity::taken), outputs, scenario.confidence()));
             case Sensitivity.Sobol sobol ->
                 decompose(
                         response,
@@ -99,7 +102,7 @@ final class Indices {
                 order,
                 List.of(strength, direction, spread));
         bars(
-                response.name() + ": how much each factor matters",
+                response.name() + ": how much each factor matters" + among(response),
                 "Mean absolute effect of moving a factor over its whole range (mu*) with its confidence interval, and the"
                         + " standard deviation of that effect (sigma).",
                 "change of " + response.name(),
@@ -154,7 +157,7 @@ final class Indices {
                 order,
                 List.of(rank));
         bars(
-                response.name() + ": rank correlation with each factor",
+                response.name() + ": rank correlation with each factor" + among(response),
                 caption,
                 "rank correlation",
                 order,
@@ -175,6 +178,7 @@ final class Indices {
             String method, Response response, String title, String caption, int[] order, List<Index> indices) {
         List<String> columns = new ArrayList<>(List.of("factor", "from", "to"));
         indices.forEach(index -> columns.add(index.heading()));
+        long points = observed(response);
         List<List<String>> rows = new ArrayList<>();
         for (int at : order) {
             Factor factor = sensitivity.factors().get(at);
@@ -185,14 +189,34 @@ final class Indices {
                         estimate.count() > 0 || Double.isNaN(estimate.value())
                                 ? NumberText.estimate(estimate)
                                 : NumberText.significant(estimate.value(), 3));
-                data.add(row(response, factor, index.name(), estimate));
+                data.add(row(response, factor, index.name(), estimate, points));
             }
             rows.add(row);
         }
-        tables.add(new Table(method + "-" + response.id(), title, caption, columns, rows));
+        boolean all = points == sweep.places();
+        tables.add(new Table(
+                method + "-" + response.id(),
+                title + among(response),
+                all
+                        ? caption
+                        : caption
+                                + " The other points are impossible, or lack the metric in a replication. Without them, a factor may seem to matter more or less than it does.",
+                columns,
+                rows));
     }
 
-    private static Map<String, Object> row(Response response, Factor factor, String index, Estimate estimate) {
+    /** Ends a title if points are left out. */
+    private String among(Response response) {
+        long points = observed(response);
+        return points == sweep.places() ? "" : ", from " + points + " of " + sweep.places() + " points";
+    }
+
+    private static long observed(Response response) {
+        return Arrays.stream(response.means()).filter(Double::isFinite).count();
+    }
+
+    private static Map<String, Object> row(
+            Response response, Factor factor, String index, Estimate estimate, long points) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("metric", response.metric());
         row.put("variant", response.variant());
@@ -202,6 +226,7 @@ final class Indices {
         row.put("value", estimate.value());
         row.put("low", estimate.low());
         row.put("high", estimate.high());
+        row.put("points", points);
         return row;
     }
 

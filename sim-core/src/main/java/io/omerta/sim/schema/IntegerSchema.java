@@ -29,7 +29,9 @@ public record IntegerSchema(long min, long max, long suggested) implements Schem
             reading.problem(
                     node.span(),
                     reading.label() + " must be " + summary() + "; this is " + text,
-                    "write decimal digits");
+                    text.matches("[-+]?[0-9]+\\.[0-9]+")
+                            ? "round it; a range that varies it needs \"whole: true\""
+                            : "write decimal digits");
             return null;
         }
         BigInteger value = new BigInteger(text);

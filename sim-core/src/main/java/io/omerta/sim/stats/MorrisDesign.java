@@ -1,6 +1,8 @@
 package io.omerta.sim.stats;
 
 import io.omerta.sim.random.RandomStream;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /**
  * Where to evaluate a model for Morris screening: trajectories through a grid of the unit cube, each moving one parameter at
@@ -9,14 +11,14 @@ import io.omerta.sim.random.RandomStream;
  */
 public final class MorrisDesign {
     private final int parameters;
-    private final double step;
+
     private final double[][] points;
     /** {@code moved[t][k]}: the parameter that differs between points k and k + 1 of trajectory t. */
     private final int[][] moved;
 
-    private MorrisDesign(int parameters, double step, double[][] points, int[][] moved) {
+    private MorrisDesign(int parameters, double[][] points, int[][] moved) {
         this.parameters = parameters;
-        this.step = step;
+
         this.points = points;
         this.moved = moved;
     }
@@ -56,7 +58,16 @@ public final class MorrisDesign {
                 points[t * (parameters + 1) + k + 1] = at;
             }
         }
-        return new MorrisDesign(parameters, step, points, moved);
+        return new MorrisDesign(parameters, points, moved);
+    }
+
+    /**
+     * The design as a model has taken it, which has moved each point to the nearest one that it can have.
+     *
+     * @param taken the coordinates that stand for those of a point
+     */
+    public MorrisDesign as(UnaryOperator<double[]> taken) {
+        return new MorrisDesign(parameters, Arrays.stream(points).map(taken).toArray(double[][]::new), moved);
     }
 
     /** Number of parameters. */
@@ -90,8 +101,8 @@ public final class MorrisDesign {
             for (int k = 0; k < parameters; k++) {
                 int parameter = moved[t][k];
                 int before = t * (parameters + 1) + k;
-                boolean upwards = points[before + 1][parameter] > points[before][parameter];
-                effects[parameter][t] = (outputs[before + 1] - outputs[before]) / (upwards ? step : -step);
+                double step = points[before + 1][parameter] - points[before][parameter];
+                effects[parameter][t] = (outputs[before + 1] - outputs[before]) / step;
             }
         }
         return effects;

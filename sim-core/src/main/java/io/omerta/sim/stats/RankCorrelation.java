@@ -35,8 +35,15 @@ public final class RankCorrelation {
         r = Math.clamp(r, -1, 1);
         double margin = NormalDistribution.of(0, 1).inverseSurvivalProbability(ConfidenceLevel.tail(level))
                 * Math.sqrt((1 + r * r / 2) / (pairs.length - 3));
-        double z = FastMath.atanh(r);
+        // A perfect order can be chance, so it is no surer than one with two neighbours swapped.
+        double surest = 1 - 12 / (pairs.length * ((double) pairs.length * pairs.length - 1));
+        double z = FastMath.atanh(Math.clamp(r, -surest, surest));
         return new Estimate(
-                r, StrictMath.tanh(z - margin), StrictMath.tanh(z + margin), level, "Fisher z", pairs.length);
+                r,
+                Math.min(r, StrictMath.tanh(z - margin)),
+                Math.max(r, StrictMath.tanh(z + margin)),
+                level,
+                "Fisher z",
+                pairs.length);
     }
 }
