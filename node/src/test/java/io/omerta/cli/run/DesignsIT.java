@@ -320,6 +320,25 @@ class DesignsIT {
     }
 
     @Test
+    void aValueThatContradictsARuleIsLeftOutAndAMalformedOneRefused() throws IOException {
+        user.write("f.yaml", """
+                schema_version: 3
+                economy: {type: nodes, days: 3, groups: [{name: all, count: 4, buys: {per_day: 1}, sells: {}}]}
+                sweep: {axes: [{key: rules.risk_period, values: [7 d, 30 d, 60 d]}]}
+                """);
+
+        assertSays(user.omerta(0, "validate ~/f.yaml"), "1 of 3 points are impossible");
+        assertSays(
+                user.omerta(
+                        0,
+                        "validate ~/f.yaml",
+                        "sweep.axes[0].key=rules.risk_release",
+                        "variants=[{name: short, set: {rules.risk_period: 20 d}}]"),
+                "2 of 3 points are impossible");
+        assertSays(user.omerta(3, "validate ~/f.yaml", "sweep.axes[0].values[0]=7 cr"), "rules.risk_period");
+    }
+
+    @Test
     void aRangeOfACountIsToldToBeWhole() throws IOException {
         write("sweep: {method: latin-hypercube, factors: [{key: seed, from: 1, to: 9}]}");
 

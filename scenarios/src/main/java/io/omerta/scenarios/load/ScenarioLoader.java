@@ -380,11 +380,11 @@ public final class ScenarioLoader {
             Problems own = new Problems();
             Optional.ofNullable(variant(each, changed.changes(), changed.tree(), any -> {}, own))
                     .ifPresent(variants::add);
-            own.inOrder()
+            found.comparing(() -> own.inOrder()
                     .forEach(problem -> found.add(new Problem(
                             problem.span(),
                             "in variant \"" + each.name() + "\": " + problem.message(),
-                            problem.hint())));
+                            problem.hint()))));
         }
         extensions = common;
         return found.count() > 0 ? null : assemble(draft.name(), changed, variants, List.of());

@@ -151,7 +151,7 @@ final class SweepPoints {
         }
     }
 
-    /** Whether it fails at a value that no point can have. The values of a Latin hypercube's range occur only once anyway. */
+    /** Whether it fails at a value by itself, which no point can have. The values of a Latin hypercube's range occur only once anyway. */
     private boolean hasWrongValue(Failed point, Set<Map.Entry<String, String>> possible) {
         Set<Span> suspect = new HashSet<>();
         for (YamlNode.Entry entry : point.draft().changes().entries()) {
@@ -164,7 +164,9 @@ final class SweepPoints {
                 collectSpans(entry, suspect);
             }
         }
-        return point.found().inOrder().stream().anyMatch(problem -> suspect.contains(problem.span()));
+        return point.found().inOrder().stream()
+                .anyMatch(problem ->
+                        suspect.contains(problem.span()) && !point.found().isConflict(problem));
     }
 
     private static Map<String, String> changes(VariantDraft draft) {

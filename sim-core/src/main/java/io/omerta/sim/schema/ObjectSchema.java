@@ -170,7 +170,7 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
 
     private void checkAcrossKeys(Fields fields, boolean whole) {
         try {
-            check.accept(fields);
+            fields.reading().problems().comparing(() -> check.accept(fields));
         } catch (Fields.NoValue missing) {
             if (whole) { // else it is of a key whose problem has been told
                 throw missing;

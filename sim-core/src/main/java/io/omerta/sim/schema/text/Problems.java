@@ -17,6 +17,8 @@ public final class Problems {
 
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Source> order = new ArrayList<>();
+    private final Set<Problem> conflicts = new LinkedHashSet<>();
+    private boolean comparing;
     private int omitted;
 
     /** Adds a problem; the same one again changes nothing. */
@@ -39,7 +41,25 @@ public final class Problems {
         if (!order.contains(source)) {
             order.add(source);
         }
-        problems.add(problem);
+        if (problems.add(problem) && comparing) {
+            conflicts.add(problem);
+        }
+    }
+
+    /** Runs a check of how values go together. What it finds is no fault of any value by itself. */
+    public void comparing(Runnable check) {
+        boolean before = comparing;
+        comparing = true;
+        try {
+            check.run();
+        } finally {
+            comparing = before;
+        }
+    }
+
+    /** Whether a problem was found while {@link #comparing} values. */
+    public boolean isConflict(Problem problem) {
+        return conflicts.contains(problem);
     }
 
     /** How many there are. */
