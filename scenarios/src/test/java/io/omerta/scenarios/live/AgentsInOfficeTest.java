@@ -32,16 +32,16 @@ class AgentsInOfficeTest {
 
     private static final String TWO = "node_1, node_2";
 
-    private static String agent(String nodes, String steps, String keys) {
+    static String agent(String nodes, String steps, String keys) {
         return "{name: a%s, nodes: [%s], turns: {count: 0}, decides: {type: scripted, steps: [%s]}, %s}"
                 .formatted(nodes.charAt(5), nodes, steps, keys);
     }
 
-    private static RunOutcome run(String agents, String... changes) {
+    static RunOutcome run(String agents, String... changes) {
         return Runs.run(Runs.scenario(NETWORK + "agents: {members: [" + agents + "]}", changes));
     }
 
-    private static Map<String, Double> held(String agents, String... changes) {
+    static Map<String, Double> held(String agents, String... changes) {
         RunOutcome outcome = run(agents, changes);
         outcome.result()
                 .verdicts()

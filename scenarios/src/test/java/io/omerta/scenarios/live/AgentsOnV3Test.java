@@ -151,7 +151,7 @@ class AgentsOnV3Test {
         }
         assertEquals(
                 Set.of(("leave lock pay ready stop wait give testify withhold equivocate testify_for remove expel"
-                                + " add_witness remove_witness replace_witness set_grant hand_over")
+                                + " add_witness remove_witness replace_witness set_grant hand_over appoint set_price")
                         .split(" ")),
                 offered);
         for (String node : List.of("node_0", "node_1", "node_4", "node_5")) {

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** What an agent can order of its node's ledger. Cassettes hash the descriptions, so a change needs a new prompt version. */
 enum LedgerAction {
     GIVE("Pay a member at once, without a session"),
+    SET_PRICE("As a provider, ask another price for an hour from now on, in micro-credits"),
+    APPOINT("Ask the members to make you the steward, and to expel the present one"),
+    FOLLOW("Accept as the steward a member that has asked for it"),
 
     ADMIT("As the steward, put a peer on the member list"),
     REMOVE("As the steward, take a member off the list"),
@@ -24,7 +27,8 @@ enum LedgerAction {
     TESTIFY_FOR("As a witness, cheat: testify for one entry of your choice"),
 
     DOUBLE_SPEND("Cheat: sign a payment as a rival of one of your entries"),
-    SEAL("As the steward, cheat: seal an entry, decided or not");
+    SEAL("As the steward, cheat: seal an entry, decided or not"),
+    SHOW("Cheat: send one more peer what you have signed for a single one");
 
     static final String MEMBER = "member";
     static final String WITNESS = "witness";
@@ -33,7 +37,9 @@ enum LedgerAction {
     static final String WITH_GRANT = "with_grant";
     static final String GRANT = "grant";
     static final String FORCE = "force";
-    static final List<String> PARAMETERS = List.of(MEMBER, WITNESS, AMOUNT, ENTRY, WITH_GRANT, GRANT, FORCE);
+    static final String PRICE = "price";
+    static final String TO = "to";
+    static final List<String> PARAMETERS = List.of(MEMBER, WITNESS, AMOUNT, ENTRY, WITH_GRANT, GRANT, FORCE, PRICE, TO);
 
     final String description;
 

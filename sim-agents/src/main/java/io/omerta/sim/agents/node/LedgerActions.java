@@ -5,11 +5,14 @@ import static io.omerta.sim.agents.node.LedgerAction.ENTRY;
 import static io.omerta.sim.agents.node.LedgerAction.FORCE;
 import static io.omerta.sim.agents.node.LedgerAction.GRANT;
 import static io.omerta.sim.agents.node.LedgerAction.MEMBER;
+import static io.omerta.sim.agents.node.LedgerAction.PRICE;
+import static io.omerta.sim.agents.node.LedgerAction.TO;
 import static io.omerta.sim.agents.node.LedgerAction.WITH_GRANT;
 import static io.omerta.sim.agents.node.LedgerAction.WITNESS;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.ledger.Fact;
@@ -42,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * The node may still refuse one, as it would refuse them.
  */
 final class LedgerActions {
+
+    private static final String ALL = "all";
 
     private final OwnedNode node;
     private final LedgerKnowledge knowledge;
@@ -98,7 +103,10 @@ final class LedgerActions {
 
         boolean holdsOfficeFor(LedgerAction action) {
             return switch (action) {
-                case GIVE, DOUBLE_SPEND -> true;
+                case GIVE, DOUBLE_SPEND, FOLLOW -> true;
+                case SET_PRICE -> node.ledger().priceMicros().isPresent();
+                case APPOINT -> !view.steward().equals(self) && history.roll().isListed(node.peer());
+                case SHOW -> node.ledger().hasSignedForFew();
                 case TESTIFY, WITHHOLD, EQUIVOCATE, TESTIFY_FOR -> witnesses.contains(self);
                 case ADD_WITNESS -> view.steward().equals(self) && witnesses.size() < Members.WITNESSES_MAX;
                 case ADMIT, REMOVE, EXPEL, REMOVE_WITNESS, REPLACE_WITNESS, SET_GRANT, HAND_OVER, SEAL ->
@@ -109,6 +117,17 @@ final class LedgerActions {
         List<Parameter> parameters(LedgerAction action) {
             return switch (action) {
                 case GIVE -> List.of(other(member -> true), amount(view.spendableMicros()));
+                case SET_PRICE ->
+                    List.of(new Parameter(
+                            PRICE,
+                            new Domain.Range(MoneyLock.GIFT_RATE + 1, MoneyTerms.RATE_MAX),
+                            new Argument.Whole(Math.max(
+                                    MoneyLock.GIFT_RATE + 1,
+                                    node.ledger().priceMicros().orElseThrow()))));
+                case APPOINT -> withForce();
+                case FOLLOW ->
+                    List.of(choice(MEMBER, node.ledger().inviters().stream().map(node::nameOf)));
+                case SHOW -> List.of(other(member -> true));
                 case ADMIT ->
                     List.of(
                             other(member -> !isListed(member)),
@@ -123,14 +142,17 @@ final class LedgerActions {
                             GRANT, new Domain.Range(view.grantMicros() + 1, MoneyTerms.AMOUNT_MAX), null));
                 case TESTIFY, WITHHOLD, EQUIVOCATE -> List.of();
                 case TESTIFY_FOR ->
-                    List.of(entry(fact -> isOpen(fact) && !history.slots().hasTestified(node.peer(), fact)));
-                case SEAL -> List.of(entry(fact -> !history.slots().isSealed(fact)));
+                    List.of(
+                            entry(fact -> isOpen(fact) && !history.slots().hasTestified(node.peer(), fact)),
+                            recipient());
+                case SEAL -> List.of(entry(fact -> !history.slots().isSealed(fact)), recipient());
                 case DOUBLE_SPEND ->
                     List.of(
                             entry(fact -> fact instanceof Fact.Entry entry
                                     && entry.account().equals(node.peer())),
                             choice(MEMBER, view.members().stream().map(LedgerView.Member::name)),
-                            amount(MoneyTerms.AMOUNT_MAX));
+                            amount(MoneyTerms.AMOUNT_MAX),
+                            recipient());
             };
         }
 
@@ -149,6 +171,13 @@ final class LedgerActions {
                             .filter(isFit)
                             .map(LedgerView.Member::name)
                             .filter(name -> !name.equals(self)));
+        }
+
+        private Parameter recipient() {
+            Stream<String> others =
+                    view.members().stream().map(LedgerView.Member::name).filter(name -> !name.equals(self));
+            return new Parameter(
+                    TO, new Domain.Choice(Stream.concat(Stream.of(ALL), others).toList()), new Argument.Word(ALL));
         }
 
         private Parameter candidate() {
@@ -190,6 +219,10 @@ final class LedgerActions {
         Given given = new Given(decision, legal);
         return switch (action) {
             case GIVE -> ledger -> ledger.pay(given.peer(MEMBER), given.number(AMOUNT));
+            case SET_PRICE -> ledger -> ledger.setPrice(given.number(PRICE));
+            case APPOINT -> ledger -> ledger.askForAppointment(given.flag(FORCE));
+            case FOLLOW -> ledger -> ledger.follow(given.peer(MEMBER));
+            case SHOW -> order(new DutyOrder.Show(given.peer(MEMBER)));
             case ADMIT -> order(new MemberCommand.Admit(List.of(given.peer(MEMBER)), given.flag(WITH_GRANT)));
             case REMOVE -> order(new MemberCommand.Remove(List.of(given.peer(MEMBER))));
             case EXPEL -> order(new MemberCommand.Expel(List.of(given.peer(MEMBER))));
@@ -201,10 +234,11 @@ final class LedgerActions {
             case TESTIFY -> order(DutyOrder.Witnessing.TESTIFY);
             case WITHHOLD -> order(DutyOrder.Witnessing.WITHHOLD);
             case EQUIVOCATE -> order(DutyOrder.Witnessing.EQUIVOCATE);
-            case TESTIFY_FOR -> order(new DutyOrder.Testify(given.entry()));
-            case SEAL -> order(new DutyOrder.Seal(given.entry()));
+            case TESTIFY_FOR -> order(new DutyOrder.Testify(given.entry(), given.recipient()));
+            case SEAL -> order(new DutyOrder.Seal(given.entry(), given.recipient()));
             case DOUBLE_SPEND ->
-                order(new DutyOrder.DoubleSpend(given.entry(), given.peer(MEMBER), given.number(AMOUNT)));
+                order(new DutyOrder.DoubleSpend(
+                        given.entry(), given.peer(MEMBER), given.number(AMOUNT), given.recipient()));
         };
     }
 
@@ -248,6 +282,12 @@ final class LedgerActions {
                     .filter(peer -> node.nameOf(peer).equals(word(name)))
                     .findFirst()
                     .orElseThrow();
+        }
+
+        /** Null for all. */
+        @Nullable
+        PeerId recipient() {
+            return word(TO).equals(ALL) ? null : peer(TO);
         }
 
         Hash entry() {

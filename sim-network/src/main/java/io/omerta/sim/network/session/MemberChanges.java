@@ -39,6 +39,9 @@ final class MemberChanges {
             note(node, admission.member(), admitted);
         } else if (fact instanceof Fact.Removal removal) {
             note(node, removal.member(), removed);
+        } else if (fact instanceof Fact.Term term && !term.expelled().isEmpty()) {
+            named.addAll(term.expelled());
+            unread.set(node);
         } else if (fact instanceof Fact.OfOffice && !named.isEmpty()) {
             unread.set(node); // a new steward's acts count only now
         }
@@ -82,9 +85,10 @@ final class MemberChanges {
         return removed.get(node);
     }
 
-    /** Whether any honest node has it as expelled. */
+    /** Whether any honest node has it as expelled. An appointment, which anybody can force alone, counts once most nodes follow it. */
     boolean isShutOut(int node) {
-        return shutOut.keySet().stream().anyMatch(other -> shutsOut(other, node));
+        return shutOut.keySet().stream().filter(other -> shutsOut(other, node)).count()
+                > (wasRemoved(node) ? 0 : population.nodes() / 2);
     }
 
     boolean accept(int one, int other) {

@@ -18,6 +18,7 @@ import io.omerta.sim.network.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -27,10 +28,21 @@ final class NodeDesk implements OwnedNode, OwnedLedger {
     private final Network network;
     private final SessionPopulation population;
     private final SessionOwners owners;
+    private final ProviderPrices prices;
+    private final Invites invites;
     private final Supplier<FullNodes> host;
 
     /** @param host is there when the run begins */
-    NodeDesk(int node, Network network, SessionPopulation population, SessionOwners owners, Supplier<FullNodes> host) {
+    NodeDesk(
+            int node,
+            Network network,
+            SessionPopulation population,
+            SessionOwners owners,
+            ProviderPrices prices,
+            Invites invites,
+            Supplier<FullNodes> host) {
+        this.prices = prices;
+        this.invites = invites;
         this.host = host;
         this.node = node;
         this.network = network;
@@ -123,6 +135,41 @@ final class NodeDesk implements OwnedNode, OwnedLedger {
     @Override
     public DutyOrder.Witnessing witnessing() {
         return host.get().witnessing(node);
+    }
+
+    @Override
+    public OptionalLong priceMicros() {
+        return population.isProvider(node)
+                ? OptionalLong.of(prices.present(node).rateMicros())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public List<PeerId> inviters() {
+        return invites.inviters(node, peer());
+    }
+
+    @Override
+    public boolean hasSignedForFew() {
+        return host.get().hasSignedForFew(node);
+    }
+
+    @Override
+    public void setPrice(long hourlyMicros) {
+        host.get().at(node, inputs -> {
+            prices.set(node, hourlyMicros);
+            inputs.accept(prices.present(node).toInput());
+        });
+    }
+
+    @Override
+    public void askForAppointment(boolean isForced) {
+        invites.askForAppointment(node, isForced);
+    }
+
+    @Override
+    public void follow(PeerId inviter) {
+        invites.take(node, inviter);
     }
 
     @Override

@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 /** The ledgers of the sessions workload: has them audited, and measures them. */
 final class SessionLedgers {
 
-    private final SessionsSpec spec;
     private final RuleSet rules;
     private final FullNodeFacts facts;
     private final SessionPopulation population;
@@ -57,7 +56,7 @@ final class SessionLedgers {
             SessionParticipants participants,
             FullNodes nodes,
             TrafficMetrics traffic) {
-        this.spec = spec;
+
         this.rules = spec.ruleSet();
         this.facts = facts;
         this.population = facts.population();
@@ -98,7 +97,7 @@ final class SessionLedgers {
         sessions.listen(metering);
         sessions.listen(endings);
         sessions.listen(facts.reach());
-        sessions.listen(new V3Sales(population, reader, prices, audit, watch::changed));
+        sessions.listen(new V3Sales(population, reader, prices, participants.prices(), audit, watch::changed));
     }
 
     List<Observation> observations(SessionStarts starts) {
@@ -241,7 +240,8 @@ final class SessionLedgers {
 
         @Override
         public long allowanceMicros(int provider) {
-            return ProviderLosses.allowanceMicros(rules, spec.arrivals().hourlyRateMicros(), kernel.now());
+            return ProviderLosses.allowanceMicros(
+                    rules, participants.prices().judged(provider).rateMicros(), kernel.now());
         }
     }
 

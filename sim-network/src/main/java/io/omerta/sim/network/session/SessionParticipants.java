@@ -1,9 +1,8 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.v3.Founding;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.statement.Network;
@@ -11,7 +10,6 @@ import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.session.check.Absences;
@@ -28,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +42,7 @@ final class SessionParticipants implements Participants {
     private final Absences absences;
     private final MemberChanges changes;
     private final IntPredicate isSteered;
+    private final ProviderPrices prices;
     private final V3Offices offices;
     private final Founding founding;
     private final World.Rules rules;
@@ -55,7 +55,9 @@ final class SessionParticipants implements Participants {
             MachineReach reach,
             Absences absences,
             MemberChanges changes,
+            ProviderPrices prices,
             IntPredicate isSteered) {
+        this.prices = prices;
         this.changes = changes;
         this.isSteered = isSteered;
         this.population = population;
@@ -72,15 +74,19 @@ final class SessionParticipants implements Participants {
                 offices.listed().stream().mapToObj(population::peer).toList(),
                 offices.witnesses(),
                 acquaintances.grantsMicros());
-        long rateMicros = spec.arrivals().hourlyRateMicros();
+
         this.rules = new World.Rules(
                 founding.reader(),
                 population.peer(offices.steward()),
                 spec.protocol().known(),
                 population::programs,
                 SessionLimits.OF_NODE.withOpeningsGivingWay(spec.openingsGiveWay()),
-                rateMicros,
-                Price.ofSeconds(ledger.memberTrustNanos() / VirtualTime.SECOND, rateMicros, MoneyTerms.AMOUNT_MAX));
+                prices.usual().rateMicros(),
+                prices.usual().memberMicros());
+    }
+
+    ProviderPrices prices() {
+        return prices;
     }
 
     World.Rules rules() {
@@ -113,7 +119,9 @@ final class SessionParticipants implements Participants {
 
     /** The most that a provider has trusted a consumer for, apart from what that has paid it. */
     long trustMicros(int provider, PeerId consumer) {
-        return (population.known(consumer).stream().anyMatch(this::wasEverListed) ? rules.memberMicros() : 0)
+        return (population.known(consumer).stream().anyMatch(this::wasEverListed)
+                        ? prices.judged(provider).memberMicros()
+                        : 0)
                 + introducedMicros(provider).getOrDefault(consumer, 0L);
     }
 
@@ -177,7 +185,13 @@ final class SessionParticipants implements Participants {
         return new ProviderMachines(
                 population.machineOf(node),
                 (session, provider) -> reach.reaches(node, session, provider),
-                population::machineRuns);
+                population::machineRuns,
+                session -> isSteered(node) ? OptionalLong.of(prices.quote(node, session)) : OptionalLong.empty());
+    }
+
+    @Override
+    public Optional<LedgerCommand.Reprice> price(int node) {
+        return Optional.of(prices.present(node));
     }
 
     @Override

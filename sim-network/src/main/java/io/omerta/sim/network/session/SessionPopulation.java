@@ -270,6 +270,12 @@ final class SessionPopulation implements PeerDirectory {
         protocols[node] = null;
     }
 
+    /** Whether a consumer can know it as a provider. */
+    boolean isProvider(int node) {
+        return Arrays.stream(providers).anyMatch(provider -> provider == node)
+                || namedProviders.values().stream().anyMatch(named -> named.contains(node));
+    }
+
     /** Whether a node knows providers. */
     boolean isConsumer(int node) {
         return Arrays.binarySearch(consumers, node) >= 0 || namedProviders.containsKey(node);

@@ -14,6 +14,7 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.host.Eavesdropper;
@@ -127,7 +128,9 @@ public final class SessionWorkload implements Workload {
                 spec, population, marks, economy, machines, () -> World.clockMillis(kernel.now()), this::command);
         this.members = new MemberChanges(population, economy);
         this.hasAgents = !choice.equals(OwnerChoice.BUILT_IN);
-        leaveNodes(choice, network);
+        ProviderPrices prices = new ProviderPrices(
+                spec.arrivals().hourlyRateMicros(), spec.ledger().memberTrustNanos() / VirtualTime.SECOND);
+        leaveNodes(choice, network, prices);
         this.reach = new MachineReach(network, population);
         this.job = task == null || machines == null
                 ? null
@@ -136,7 +139,7 @@ public final class SessionWorkload implements Workload {
         this.failures = new RentalFailures(network, population, absences);
         this.attacker = new NetworkAttacker(spec.wire(), 1, streams.stream("sessions.wire"));
         SessionParticipants participants = new SessionParticipants(
-                spec, population, nodes, setups, reach, absences, members, steering::containsKey);
+                spec, population, nodes, setups, reach, absences, members, prices, steering::containsKey);
         World.Wiring wiring = new World.Wiring(
                 this.overlay,
                 World.Wiring.HEADER_BYTES,
@@ -279,9 +282,11 @@ public final class SessionWorkload implements Workload {
         return watch.isHonest(node);
     }
 
-    private void leaveNodes(OwnerChoice choice, Network network) {
+    private void leaveNodes(OwnerChoice choice, Network network, ProviderPrices prices) {
+        Invites invites = new Invites(() -> full);
         for (int node = 0; node < population.nodes(); node++) {
-            NodeOwner other = choice.ownerOf(new NodeDesk(node, network, population, owners, () -> full));
+            NodeOwner other =
+                    choice.ownerOf(new NodeDesk(node, network, population, owners, prices, invites, () -> full));
             if (other != null) {
                 if (other.givesOrders()) {
                     steering.put(node, other);

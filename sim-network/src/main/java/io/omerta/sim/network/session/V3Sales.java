@@ -20,6 +20,7 @@ record V3Sales(
         SessionPopulation population,
         StatementReader reader,
         OfferedPrices prices,
+        ProviderPrices asked,
         HistoryAudit audit,
         Runnable changed)
         implements SessionListener {
@@ -36,6 +37,7 @@ record V3Sales(
             MoneyLock lock = reader.lock(signed);
             long servedMicros = prices.servedMicros(session.session(), machine);
             audit.served(node, lock.id(), lock.account(), total.value(), servedMicros, timeNanos);
+            asked.rentalEnded(node);
             changed.run();
         }
     }

@@ -38,10 +38,13 @@ final class FaultyDuties implements V3Observer {
             Behaviour.TWO_HEADED_CONSUMER,
             Behaviour.TWICE_LOCKING_CONSUMER,
             Behaviour.CHAIN_WRITING_PEER);
+    private static final int SIGNED_FOR_FEW_MAX = 16;
+
     private static final Set<Kind> OF_OFFICES = EnumSet.of(Kind.TESTIMONY, Kind.ADMISSION, Kind.SEAL);
 
     /** What holds for a node until its owner orders otherwise. It is part of the node's program, so no restart or restore ends it. */
     static final class Standing {
+        private final Queue<Statement> signedForFew = new ArrayDeque<>(0);
         private Witnessing witnessing;
         private boolean spendsTwice;
         private boolean wasChanged;
@@ -51,6 +54,10 @@ final class FaultyDuties implements V3Observer {
                     ? Witnessing.EQUIVOCATE
                     : conduct == Behaviour.SILENT_WITNESS ? Witnessing.WITHHOLD : Witnessing.TESTIFY;
             this.spendsTwice = conduct instanceof Behaviour behaviour && DOUBLE_SPENDERS.contains(behaviour);
+        }
+
+        boolean hasSignedForFew() {
+            return !signedForFew.isEmpty();
         }
 
         Witnessing witnessing() {
@@ -124,18 +131,25 @@ final class FaultyDuties implements V3Observer {
             if (history.offices().present().witnesses().contains(self)) {
                 deviated.run();
                 if (standing.witnessing == Witnessing.EQUIVOCATE) {
-                    peer.on(nowNanos, testimony(history, id), effects);
+                    peer.on(nowNanos, issue(testimony(history, id), null), effects);
                 }
             }
         }
     }
 
-    private Input testimony(History history, Hash id) {
-        return publish(author.testimony(history.offices().present().name(), List.of(id)));
+    private Statement testimony(History history, Hash id) {
+        return author.testimony(history.offices().present().name(), List.of(id));
     }
 
-    private static Input publish(Statement statement) {
-        return LedgerCommand.Publish.of(statement).toInput();
+    private Input issue(Statement statement, @Nullable PeerId to) {
+        if (to == null) {
+            return LedgerCommand.Publish.of(statement).toInput();
+        }
+        if (standing.signedForFew.size() == SIGNED_FOR_FEW_MAX) {
+            standing.signedForFew.remove();
+        }
+        standing.signedForFew.add(statement);
+        return LedgerCommand.Send.of(to, List.of(statement)).toInput();
     }
 
     /** @param node takes the inputs that carry the order out */
@@ -151,13 +165,16 @@ final class FaultyDuties implements V3Observer {
                 }
                 abstain(node);
             }
-            case DutyOrder.Testify one -> node.accept(testimony(history, one.statement()));
+            case DutyOrder.Testify one -> node.accept(issue(testimony(history, one.statement()), one.to()));
+            case DutyOrder.Show show ->
+                node.accept(LedgerCommand.Send.of(show.to(), List.copyOf(standing.signedForFew))
+                        .toInput());
             case DutyOrder.Seal one -> {
                 Hash head = history.heads(self).stream()
                         .filter(id -> history.fact(id) instanceof Fact.StewardAct act && !act.isWitnessed())
                         .findFirst()
                         .orElse(null);
-                node.accept(publish(author.seal(head, List.of(one.statement()))));
+                node.accept(issue(author.seal(head, List.of(one.statement())), one.to()));
             }
             case DutyOrder.DoubleSpend spend -> spendTwice(spend, history, nowMillis, node);
         }
@@ -176,9 +193,11 @@ final class FaultyDuties implements V3Observer {
         standing.spendsTwice = true;
         abstain(node);
         List<Fact.Candidate> rivals = history.slots().candidates(entry.slot());
-        node.accept(publish(IdSearch.sign(
-                millis -> author.payment(entry.previous(), spend.payee(), spend.micros(), millis),
-                nowMillis,
-                id -> rivals.stream().allMatch(rival -> id.compareTo(rival.id()) < 0))));
+        node.accept(issue(
+                IdSearch.sign(
+                        millis -> author.payment(entry.previous(), spend.payee(), spend.micros(), millis),
+                        nowMillis,
+                        id -> rivals.stream().allMatch(rival -> id.compareTo(rival.id()) < 0)),
+                spend.to()));
     }
 }

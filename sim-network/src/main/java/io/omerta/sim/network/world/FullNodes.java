@@ -229,6 +229,11 @@ public final class FullNodes {
         }
     }
 
+    /** Whether a node has statements that it has sent to chosen peers only. */
+    public boolean hasSignedForFew(int node) {
+        return peers.standing(node).hasSignedForFew();
+    }
+
     /** What a node does while it is a witness. */
     public Witnessing witnessing(int node) {
         return peers.standing(node).witnessing();

@@ -3,6 +3,7 @@ package io.omerta.sim.network.world;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.AddressBook;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.PeerId;
@@ -60,6 +61,11 @@ public interface Participants extends AddressBook {
     /** Whom a node trusts when it begins, and for how much. */
     default SortedMap<PeerId, Long> introducedMicros(int node) {
         return Collections.emptySortedMap();
+    }
+
+    /** The price with which a node starts now; empty for that of the world's rules. */
+    default Optional<LedgerCommand.Reprice> price(int node) {
+        return Optional.empty();
     }
 
     /** The VMs that a node provides and uses. */

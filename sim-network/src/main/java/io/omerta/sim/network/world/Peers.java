@@ -17,6 +17,7 @@ import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.session.NativeLibrary;
@@ -105,15 +106,18 @@ final class Peers {
     }
 
     private Peer.Setup setup(Self self, HeapStore store, V3Observer observer) {
+        LedgerCommand.Reprice price = participants
+                .price(self.node())
+                .orElseGet(() -> new LedgerCommand.Reprice(rules.rateMicros(), rules.memberMicros()));
         return new Peer.Setup(
                 self.identity(),
                 self.chain(),
                 participants.ownTransactions(self.node()).orElse(rules.transactions()),
                 participants,
                 participants.machines(self.node()),
-                LedgerSetup.of(rules.reader(), store, rules.founder(), rules.rateMicros())
+                LedgerSetup.of(rules.reader(), store, rules.founder(), price.rateMicros())
                         .withIntroduced(participants.introducedMicros(self.node()))
-                        .withMemberTrustMicros(rules.memberMicros())
+                        .withMemberTrustMicros(price.memberMicros())
                         .withObserver(observer),
                 rules.limits());
     }

@@ -285,7 +285,7 @@ public final class HistoryAudit {
         if (honest.isEmpty()) {
             return;
         }
-        Ruling found = dossier.judge(history(honest.nextSetBit(0)), honest);
+        Ruling found = dossier.judge(history(new Followings(honest, this::history).leader()), honest);
         ruling = found;
         Map<Integer, List<Earnings.Sale>> sales = earnings.all().stream()
                 .collect(Collectors.groupingBy(Earnings.Sale::provider, TreeMap::new, Collectors.toList()));

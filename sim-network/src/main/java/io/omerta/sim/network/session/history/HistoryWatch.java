@@ -159,7 +159,7 @@ public final class HistoryWatch {
         }
     }
 
-    /** The honest nodes that are connected. */
+    /** The honest nodes that are connected, and follow the same appointments. */
     private List<BitSet> groups() {
         long now = kernel.now();
         BitSet running = running();
@@ -169,7 +169,10 @@ public final class HistoryWatch {
                 .boxed()
                 .toList()
                 .forEach(running::clear);
-        return connections.groups(running, nodes::isListed);
+        return new Followings(running, this::history)
+                .groups().stream()
+                        .flatMap(following -> connections.groups(following, nodes::isListed).stream())
+                        .toList();
     }
 
     /** The run is over. */

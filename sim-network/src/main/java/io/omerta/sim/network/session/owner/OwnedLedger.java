@@ -6,6 +6,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.world.DutyOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The ledger of a node, for an owner who {@linkplain NodeOwner#givesOrders gives orders}. An order to a node that is down is lost. */
 public interface OwnedLedger {
@@ -21,7 +22,23 @@ public interface OwnedLedger {
 
     DutyOrder.Witnessing witnessing();
 
+    /** What the node asks for an hour; empty if it is no provider. */
+    OptionalLong priceMicros();
+
+    /** The members whose invites the owner can {@link #follow}. The node must have a ledger to {@link #read}. */
+    List<PeerId> inviters();
+
+    /** Whether there is anything to {@linkplain DutyOrder.Show show}. */
+    boolean hasSignedForFew();
+
     void pay(PeerId payee, long micros);
+
+    void setPrice(long hourlyMicros);
+
+    /** Asks to be appointed steward, and invites the other members. */
+    void askForAppointment(boolean isForced);
+
+    void follow(PeerId inviter);
 
     void order(MemberCommand order);
 

@@ -1,0 +1,35 @@
+package io.omerta.sim.network.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.omerta.protocol.peer.v3.LedgerCommand.Reprice;
+import io.omerta.protocol.wire.Hash;
+import org.junit.jupiter.api.Test;
+
+class ProviderPricesTest {
+    private final ProviderPrices prices = new ProviderPrices(100, 7_200);
+
+    @Test
+    void onlyAProvidersOwnPricesUntilItsLastRentalExcuseALoss() {
+        prices.set(1, 300);
+        prices.set(1, 50);
+        prices.rentalEnded(1);
+        prices.rentalEnded(2);
+        prices.set(1, 9_000);
+
+        assertEquals(new Reprice(300, 600), prices.judged(1));
+        assertEquals(new Reprice(100, 200), prices.judged(2));
+    }
+
+    @Test
+    void aSessionKeepsThePriceThatItsProviderFirstQuoted() {
+        Hash session = Hash.ofWords(0, 0, 0, 1);
+        assertEquals(100, prices.quote(1, session));
+        prices.set(1, 300);
+        prices.set(2, 400);
+
+        assertEquals(100, prices.quote(1, session));
+        assertEquals(400, prices.quote(2, session));
+        assertEquals(300, prices.quote(1, Hash.ofWords(0, 0, 0, 2)));
+    }
+}
