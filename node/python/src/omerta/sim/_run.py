@@ -90,7 +90,7 @@ class Session:
         words += [f"--set={key}={to_yaml(value, data)}" for key, value in changes.items()]
         if not options.get("pictures"):
             words.append("--no-pictures")
-        if options.get("rentals"):
+        if options.get("rentals") and command[0] == "run":
             words.append("--rentals")
         with _as_file(scenario, data) as file:
             worker = self._worker()

@@ -115,7 +115,7 @@ class ClubAttackersIT {
     }
 
     @Test
-    void anOwnerRepeatsTheLastPaymentIfACrashSwallowsItsOrder() {
+    void noCrashSwallowsTheAuditsOrderToPay() {
         RunOutcome run = Runs.run(ScenarioLoader.load(
                 Path.of("hunts", "club-attackers.yaml"),
                 List.of(

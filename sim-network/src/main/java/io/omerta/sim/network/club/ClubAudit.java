@@ -127,14 +127,6 @@ final class ClubAudit {
         }
     }
 
-    /** An owner whose node has crashed before it paid orders the payment again. */
-    void restarted(int payer) {
-        Spending spending = unspent.get(payer);
-        if (spending != null && spending.id == null && spending.refusal.isEmpty()) {
-            spending.payee = -1;
-        }
-    }
-
     void refused(int payer, String why) {
         Spending spending = unspent.get(payer);
         if (spending != null && spending.payee >= 0 && spending.id == null) {

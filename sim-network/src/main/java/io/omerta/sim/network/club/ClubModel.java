@@ -209,7 +209,7 @@ final class ClubModel implements ReplicationModel, WatchedLedgers {
                 show(node, 0, () -> "begins to act as a " + ChoiceSchema.word(behaviour));
             }
             club.trade.restarted(node);
-            audit.restarted(node);
+
             club.nodes.order(node, new MemberCommand.Follow(club.keys.choice(node)));
             return machine;
         }

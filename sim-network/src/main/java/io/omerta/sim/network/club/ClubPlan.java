@@ -81,11 +81,11 @@ final class ClubPlan {
     private final int[] joined;
     private final int calmMinute;
     private final int auditMinute;
-    private final int healedMinute;
+    private final int endMinute;
 
-    /** @param healedMinute when the scenario's faults have ended. It changes only how long the audit may wait */
+    /** @param healedMinute when the scenario's faults have ended. The ordinary days begin no sooner; nothing else changes */
     ClubPlan(ClubSpec spec, int nodes, RandomStreams streams, int healedMinute) {
-        this.healedMinute = healedMinute;
+
         this.spec = spec;
         this.random = streams.stream("club.plan");
         this.joined = new int[between(spec.membersMin(), nodes + 1)];
@@ -97,7 +97,8 @@ final class ClubPlan {
         Hardships hardships = new Hardships(spec.hardships(), streams);
         int longestAbsence = Arrays.stream(holidays).reduce(hardships.separationMinutes(), Math::max);
         this.calmMinute = Math.max(spec.days() * DAY, longestAbsence + 4 * DAY);
-        this.auditMinute = afterOrdinaryDays();
+        this.auditMinute = afterOrdinaryDays(Math.max(calmMinute, healedMinute));
+        this.endMinute = afterOrdinaryDays(calmMinute) + SPENDING_DAYS * DAY;
         habits.forEach(habit -> online.add(calendar(habit)));
         members().forEach(this::join);
         members().forEach(member -> takeHoliday(member, holidays[member]));
@@ -134,8 +135,8 @@ final class ClubPlan {
         return random.nextBernoulli(spec.mishaps().holiday()) ? between(2 * DAY, 7 * DAY) : 0;
     }
 
-    private int afterOrdinaryDays() {
-        int minute = calmMinute;
+    private int afterOrdinaryDays(int from) {
+        int minute = from;
         for (int left = ORDINARY_DAYS * DAY; left > 0; minute += HOUR) {
             left -= isWorkingDay(minute) ? HOUR : 0;
         }
@@ -428,12 +429,12 @@ final class ClubPlan {
     }
 
     int endMinute() {
-        return auditMinute + SPENDING_DAYS * DAY;
+        return endMinute;
     }
 
     /** Until when a v3 club's ledgers may settle. */
     int settledMinute() {
-        return Math.max(auditMinute, healedMinute) + SETTLING_DAYS * DAY;
+        return auditMinute + SETTLING_DAYS * DAY;
     }
 
     /** No club runs longer. */

@@ -18,13 +18,13 @@ record Disturbances(List<Fault> faults) {
         return faults.stream().noneMatch(fault -> fault.at() < untilNanos && endNanos(fault) > fromNanos);
     }
 
-    /** The minute in which the last fault ends, of those for which the audit waits. */
+    /** From when on no fault acts, of those for which the audit waits. */
     int healedMinute() {
         long nanos = faults.stream()
                 .mapToLong(Disturbances::endNanos)
                 .filter(end -> end <= AWAITED_NANOS_MAX)
                 .max()
                 .orElse(0);
-        return (int) (nanos / VirtualTime.MINUTE);
+        return (int) Math.ceilDiv(nanos, VirtualTime.MINUTE);
     }
 }
