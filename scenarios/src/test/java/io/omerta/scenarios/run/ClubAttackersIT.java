@@ -131,6 +131,7 @@ class ClubAttackersIT {
     @CsvSource(delimiter = '|', textBlock = """
         1466233877 | 7 | hardships: {rollback: 0.3}                             | {type: pause, at: 487380457 ms, duration: 5000 min, nodes: [node_2]}
         1877578891 | 3 | hardships: {rollback: 1}, ledger: {newcomer_grant: 1} | {type: slow, at: 5000 min, duration: 40000 s, nodes: [node_0], processing_delay: 500 min}
+        1046622369 | 6 | handover: 1E-38                                        | {type: pause, at: 500000 s, duration: 200 h, nodes: [node_5]}
         522389085  | 3 | days: 4                                                | {type: crash, at: 1 ms, duration: 50 d, nodes: [node_2]}
         """)
     void theAuditBlamesNoNodeForWhatAFaultKeptItFrom(long seed, int nodes, String keys, String fault) {
