@@ -143,7 +143,26 @@ class ClubAttackersIT {
     }
 
     @Test
-    void minimisingMakesNoFaultLastForEver() {
+void theAuditJudgesAgainIfAForcedTermDecidesAnAttackersRivalsOtherwise() {
+RunOutcome run = Runs.run(Runs.scenario("""
+        schema_version: 3
+        name: late-term
+        seed: 434453981
+        replications: 1
+        network: {preset: omerta, nodes: 7}
+        workload:
+          type: club
+          owners_intervene: true
+          ledger: {newcomer_grant: 0.4}
+          faulty: [{nodes: {count: 1}, behaviour: twice-locking-consumer}]
+        """));
+
+assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
+assertEquals(29.27, Runs.metrics(run).get("club.attacker_gain"), 0.01);
+}
+
+@Test
+void minimisingMakesNoFaultLastForEver() {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("hunts", "club-attackers.yaml"),
                 List.of(

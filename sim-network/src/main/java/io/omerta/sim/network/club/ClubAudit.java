@@ -47,6 +47,7 @@ final class ClubAudit {
 
     private @Nullable LedgerVerdict verdict;
     private int judgedMinute;
+ private int actsJudged;
     private int spent;
 
     ClubAudit(Club club, ClubSteward steward, MembershipAudit membership, Copies copies) {
@@ -63,9 +64,12 @@ final class ClubAudit {
             club.agenda.wakeAt(club.plan.auditMinute());
             return;
         }
-        if (verdict == null) {
-            judge(minute);
-        }
+        // A new term can decide rivals otherwise, so the balances are then judged again.
+if (verdict != null && !isOver() && steward.done().size() > actsJudged) {
+verdict = null;
+unspent.clear();
+}
+if (verdict == null) { judge(minute); }
         if (verdict != null) {
             List.copyOf(unspent.entrySet()).forEach(each -> spend(each.getKey(), each.getValue(), minute));
         }
@@ -88,12 +92,13 @@ final class ClubAudit {
         if ((isCalm && now.holds()) || minute >= club.plan.settledMinute()) {
             verdict = now;
             judgedMinute = minute;
+ actsJudged = steward.done().size();
             club.requireInvariants();
             if (club.spec.mishaps().changeMembership()) {
                 membership.conclude();
             }
             staying.stream()
-                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > club.chargeMicros())
+                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > club.chargeMicros() && !now.owes(member))
                     .forEach(member ->
                             unspent.put(member, new Spending(now.balanceMicros(member) - club.chargeMicros())));
         }

@@ -118,7 +118,10 @@ final class LedgerVerdict {
         return node(member).history().ledger().balanceMicros(club.peer(member));
     }
 
-    private LedgerNode node(int member) {
+    /** Whether its balance is promised to entries that wait for more. The plain sums say whether such a debt has a cause. */
+boolean owes(int member) { return node(member).history().ledger().account(club.peer(member)).waits(); }
+
+private LedgerNode node(int member) {
         return club.ledger(member).orElseThrow();
     }
 
