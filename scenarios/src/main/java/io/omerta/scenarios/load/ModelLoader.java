@@ -28,10 +28,12 @@ public final class ModelLoader {
 
     /** Reads the cassette, which may be missing unless it is to be replayed. */
     public static Conversations.Rules rules(Path cassette, boolean replays) {
-        return read(
+        Conversations.Rules read = read(
                 "campaign",
                 ConversationsSchema.RULES,
                 List.of("cassette=" + Resolved.quote(cassette.toString()), replays ? "mode=replay" : "mode=record"));
+        // A scenario's new cassette has the prompt version of owners, and a campaign's that of attackers.
+        return new Conversations.Rules(read.mode(), read.cassette(), read.recordings(), read.origin(), read.budget());
     }
 
     private static <T> T read(String what, SchemaNode<T> schema, List<String> settings) {

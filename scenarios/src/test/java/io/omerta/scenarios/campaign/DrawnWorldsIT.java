@@ -180,7 +180,7 @@ class DrawnWorldsIT {
 
     @Test
     void aShortBudgetAttacksFewerSettingsInsteadOfRunningEachWithoutAnAttack() throws IOException {
-        assertSays(declared(33), "No win in 3 worlds.", "30 held");
+        assertSays(declared(33), "No win in 3 worlds.", "31 held", "30 of the 32 other settings", "raise --budget");
 
         Reported tooShort = declared(5);
         assertEquals(Outcome.INCONCLUSIVE, tooShort.result().outcome());

@@ -143,8 +143,8 @@ class ClubAttackersIT {
     }
 
     @Test
-void theAuditJudgesAgainIfAForcedTermDecidesAnAttackersRivalsOtherwise() {
-RunOutcome run = Runs.run(Runs.scenario("""
+    void theAuditJudgesAgainIfAForcedTermDecidesAnAttackersRivalsOtherwise() {
+        RunOutcome run = Runs.run(Runs.scenario("""
         schema_version: 3
         name: late-term
         seed: 434453981
@@ -157,12 +157,12 @@ RunOutcome run = Runs.run(Runs.scenario("""
           faulty: [{nodes: {count: 1}, behaviour: twice-locking-consumer}]
         """));
 
-assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
-assertEquals(29.27, Runs.metrics(run).get("club.attacker_gain"), 0.01);
-}
+        assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
+        assertEquals(29.27, Runs.metrics(run).get("club.attacker_gain"), 0.01);
+    }
 
-@Test
-void minimisingMakesNoFaultLastForEver() {
+    @Test
+    void minimisingMakesNoFaultLastForEver() {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("hunts", "club-attackers.yaml"),
                 List.of(

@@ -47,7 +47,7 @@ final class ClubAudit {
 
     private @Nullable LedgerVerdict verdict;
     private int judgedMinute;
- private int actsJudged;
+    private int actsJudged;
     private int spent;
 
     ClubAudit(Club club, ClubSteward steward, MembershipAudit membership, Copies copies) {
@@ -65,11 +65,13 @@ final class ClubAudit {
             return;
         }
         // A new term can decide rivals otherwise, so the balances are then judged again.
-if (verdict != null && !isOver() && steward.done().size() > actsJudged) {
-verdict = null;
-unspent.clear();
-}
-if (verdict == null) { judge(minute); }
+        if (verdict != null && !isOver() && steward.done().size() > actsJudged) {
+            verdict = null;
+            unspent.clear();
+        }
+        if (verdict == null) {
+            judge(minute);
+        }
         if (verdict != null) {
             List.copyOf(unspent.entrySet()).forEach(each -> spend(each.getKey(), each.getValue(), minute));
         }
@@ -92,13 +94,15 @@ if (verdict == null) { judge(minute); }
         if ((isCalm && now.holds()) || minute >= club.plan.settledMinute()) {
             verdict = now;
             judgedMinute = minute;
- actsJudged = steward.done().size();
+            actsJudged = steward.done().size();
             club.requireInvariants();
             if (club.spec.mishaps().changeMembership()) {
                 membership.conclude();
             }
             staying.stream()
-                    .filter(member -> staying.cardinality() > 1 && now.balanceMicros(member) > club.chargeMicros() && !now.owes(member))
+                    .filter(member -> staying.cardinality() > 1
+                            && now.balanceMicros(member) > club.chargeMicros()
+                            && !now.owes(member))
                     .forEach(member ->
                             unspent.put(member, new Spending(now.balanceMicros(member) - club.chargeMicros())));
         }

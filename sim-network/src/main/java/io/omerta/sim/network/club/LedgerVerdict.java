@@ -119,9 +119,11 @@ final class LedgerVerdict {
     }
 
     /** Whether its balance is promised to entries that wait for more. The plain sums say whether such a debt has a cause. */
-boolean owes(int member) { return node(member).history().ledger().account(club.peer(member)).waits(); }
+    boolean owes(int member) {
+        return node(member).history().ledger().account(club.peer(member)).waits();
+    }
 
-private LedgerNode node(int member) {
+    private LedgerNode node(int member) {
         return club.ledger(member).orElseThrow();
     }
 
