@@ -1,7 +1,6 @@
 package io.omerta.protocol.job;
 
 import io.omerta.protocol.rental.LockFees;
-import io.omerta.protocol.rules.ProtocolRule;
 
 /** Extends the rentals of busy VMs within the spending limit, and knows when a VM has too little time for another task. */
 final class Extensions {
@@ -37,10 +36,10 @@ final class Extensions {
         vm.firstAskedMillis = Math.min(vm.firstAskedMillis, board.nowMillis);
         long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
         long wantedSeconds = Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN);
-        long feeMicros = board.settings.rules().get(ProtocolRule.FEE);
+        long feeMicros = board.settings.feeMicros();
         long feesMicros = microsPerSecond == 0 ? 0 : feeMicros + LockFees.ofRenewals(feeMicros, wantedSeconds);
         // Only a VM's first lock bounds its cost. After a renewal the provider may also take what is paid ahead.
-        long aheadSeconds = board.settings.rules().seconds(ProtocolRule.AHEAD_MAX);
+        long aheadSeconds = board.settings.aheadSeconds();
         long seconds = microsPerSecond == 0
                 ? wantedSeconds
                 : Math.min(wantedSeconds, (board.freeMicros() - feesMicros) / microsPerSecond - aheadSeconds);

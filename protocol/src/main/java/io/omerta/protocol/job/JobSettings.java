@@ -1,5 +1,6 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
 import java.util.List;
 
@@ -13,7 +14,8 @@ import java.util.List;
  * @param verifyShare of the tasks that are repeated at another provider, from 0 to 1
  * @param seed selects those tasks; stays the same after a crash, and is secret from providers
  * @param tickMillis the unit of all pauses; {@link #TICK_MILLIS} outside tests
- * @param rules say what a rental costs besides its time
+ * @param feeMicros what each lock costs
+ * @param aheadSeconds how far a provider serves beyond the last receipt
  */
 public record JobSettings(
         int tasks,
@@ -25,7 +27,8 @@ public record JobSettings(
         long seed,
         long tickMillis,
         List<Option> options,
-        RuleSet rules) {
+        long feeMicros,
+        long aheadSeconds) {
     public static final long TICK_MILLIS = 500;
     public static final int DEFAULT_TRIES = 3;
 
@@ -52,6 +55,32 @@ public record JobSettings(
             throw new IllegalArgumentException("the share of tasks to verify is from 0 to 1, not " + verifyShare);
         }
         options = List.copyOf(options);
+    }
+
+    /** Takes from the rules what a rental costs besides its time. */
+    public JobSettings(
+            int tasks,
+            int vms,
+            int tries,
+            long microsMax,
+            long vmSeconds,
+            double verifyShare,
+            long seed,
+            long tickMillis,
+            List<Option> options,
+            RuleSet rules) {
+        this(
+                tasks,
+                vms,
+                tries,
+                microsMax,
+                vmSeconds,
+                verifyShare,
+                seed,
+                tickMillis,
+                options,
+                rules.get(ProtocolRule.FEE),
+                rules.seconds(ProtocolRule.AHEAD_MAX));
     }
 
     /** Under the standard rules. */
