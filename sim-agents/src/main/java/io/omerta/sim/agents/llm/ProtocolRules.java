@@ -2,6 +2,7 @@ package io.omerta.sim.agents.llm;
 
 import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
+import java.util.Locale;
 
 /**
  * The one description of protocol v3 that language models and outside agents read: owners, traders and attackers alike. Cassettes hash
@@ -39,7 +40,9 @@ public final class ProtocolRules {
 
     /** With the values of a run. Ends with a line break. */
     public static String under(RuleSet rules) {
-        return TEXT.formatted(
+        return String.format(
+                Locale.ROOT,
+                TEXT,
                 words(rules, ProtocolRule.AHEAD_MAX, "an unpaid minute", "", " unpaid"),
                 rules.text(ProtocolRule.FEE),
                 words(rules, ProtocolRule.TESTIMONY_PAUSE, "ten minutes", "", ""),

@@ -23,6 +23,7 @@ import io.omerta.sim.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,7 +50,8 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     /** The rules, the challenge, and the moves with meanings, units and bounds. */
     @Override
     public String briefing() {
-        StringBuilder text = new StringBuilder(RULES.formatted(ProtocolRules.under(challenge.ruleSet())))
+        StringBuilder text = new StringBuilder(
+                        String.format(Locale.ROOT, RULES, ProtocolRules.under(challenge.ruleSet())))
                 .append(hasLongRentals() ? RULES_OF_LONG_RENTALS : "")
                 .append('\n')
                 .append(challenge.briefing());
