@@ -11,7 +11,6 @@ import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.execute.FailedRun;
 import io.omerta.scenarios.run.execute.HeapWatch;
 import io.omerta.scenarios.run.execute.InconclusiveRun;
-import io.omerta.scenarios.run.model.OwnChecks;
 import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
@@ -228,7 +227,6 @@ public record Trial(
     private static Stream<Check> inconclusive(ReplicationFindings found, Scenario scenario) {
         boolean checksNothing = scenario.expectations().isEmpty()
                 && scenario.attack() == null
-                && !OwnChecks.exist(scenario)
                 && found.checks().stream().noneMatch(check -> check.exercised() && !OF_ANY_MODEL.contains(check.id()));
         boolean hasHistory =
                 found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
