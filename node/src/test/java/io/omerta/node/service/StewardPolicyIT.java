@@ -211,8 +211,8 @@ class StewardPolicyIT {
     }
 
     /**
-     * On day 9 the steward is restored from a backup that lacks the raise of day 8, while money is still short. On day 21 its disk is rolled
-     * back to day 9, so it lacks the release of day 18, and its owner approves a newcomer. The simulated steward forgets nothing.
+     * On day 8 the steward is restored from a backup that lacks the raise of that day, while money is still short. On day 21 its disk is rolled
+     * back to day 8, so it lacks the release of day 18, and its owner approves a newcomer. The simulated steward forgets nothing.
      */
     @Test
     void makesTheSimulatorsDecisionsAndKeepsItsBoundsAcrossRestores() throws Exception {
@@ -229,7 +229,6 @@ class StewardPolicyIT {
                 NodeBackup.write(steward().folder(), root.resolve("backup"), null, null);
             } else if (day == 8) { // nobody asks the node
                 TestNodes.await(() -> decisions(steward()).size() == 2);
-            } else if (day == 9) {
                 NodeBackup.restore(root.resolve("backup"), net.folder("restored"), List.of(), null, null, null);
                 replaceSteward("restored");
             } else if (day == 21) {
@@ -340,6 +339,44 @@ class StewardPolicyIT {
         settle();
         assertTrue(isListed(first));
         assertEquals(List.of(second), steward().policy().waiting());
+    }
+
+    /** Only Dan gets a release, so it is not firm. The restored steward hears the two other witnesses, who know all that is. */
+    @Test
+    void aForgottenReleaseThatWasNotFirmStillUsesUpItsPeriod() throws Exception {
+        nodes.add(net.admitted("carol"));
+        nodes.add(net.admitted("dan"));
+        TestNodes.await(() -> V3Network.witnesses(steward()).size() == 4);
+        configure(true);
+        agree();
+        NodeBackup.write(steward().folder(), root.resolve("backup"), null, null);
+        net.stop(nodes.remove(1));
+        net.stop(nodes.remove(1));
+        PeerId first = newcomer();
+        var unused = approve(first);
+        TestNodes.await(() -> isListed(first));
+        agree();
+        nodes.forEach(net::stop);
+        nodes.clear();
+
+        NodeBackup.restore(root.resolve("backup"), net.folder("restored"), List.of(), null, null, null);
+        nodes.addAll(List.of(net.start("restored"), net.start("bob"), net.start("carol")));
+        settle();
+        PeerId second = newcomer();
+        var unusedApproval = approve(second);
+        nodes.add(net.start("dan"));
+        TestNodes.await(() -> isListed(first));
+
+        assertEquals(
+                1, decisions(steward()).stream().mapToInt(Decision::admissions).sum());
+        String policy = status().path("policy").asText();
+        assertTrue(policy.contains("releases none before " + LocalDate.ofEpochDay(firstDay + 5)), policy);
+        for (int day = 1; day <= 5; day++) {
+            assertFalse(isListed(second));
+            clock.nextDay();
+            settle();
+        }
+        assertTrue(isListed(second));
     }
 
     @Test

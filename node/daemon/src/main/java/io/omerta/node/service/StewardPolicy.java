@@ -60,7 +60,18 @@ final class StewardPolicy {
     }
 
     private long today() {
-        return Math.floorDiv(node.peer().nowMillis(), 1_000L * MoneyTerms.DAY);
+        return dayOf(node.peer().nowMillis());
+    }
+
+    private static long dayOf(long millis) {
+        return Math.floorDiv(millis, 1_000L * MoneyTerms.DAY);
+    }
+
+    /** The later day until which a restore holds all releases back. */
+    private static Optional<Long> heldUntil(MonetaryPolicy policy, LedgerNode ledger, long day) {
+        return Optional.ofNullable(ledger.restoredMillis())
+                .map(millis -> policy.firstReleaseDay(dayOf(millis)))
+                .filter(first -> first > day);
     }
 
     private <T> T ask(Function<LedgerNode, T> question) {
@@ -174,7 +185,7 @@ final class StewardPolicy {
                 ledger.history(),
                 granted(ledger),
                 ledger.memberships().present().grantMicros(),
-                waiting,
+                heldUntil(policy, ledger, day).isPresent() ? 0 : waiting,
                 day);
     }
 
@@ -233,10 +244,14 @@ final class StewardPolicy {
         String raise = now.grantMicros() >= policy.grantMaxMicros()
                 ? "; the grant has reached policy.grant_max"
                 : now.hasRaised() ? "; the grant was raised in that time" : "";
+        String held = ask(ledger -> heldUntil(policy, ledger, now.day()))
+                .map(day -> "; this node was restored and may have forgotten admissions, so it releases none before "
+                        + LocalDate.ofEpochDay(day) + ", unless you switch the policy off")
+                .orElse("");
         return hindrance().map(why -> "waits, because " + why).orElse("on") + "; "
                 + cause(stance.cause(), now.medianMicros()) + ", and the grant is " + Amount.text(now.grantMicros())
                 + "; " + now.released() + " of " + policy.allowance(now, stance) + " admissions released in "
-                + policy.periodDays() + " days" + raise;
+                + policy.periodDays() + " days" + raise + held;
     }
 
     private static String text(Decision decision) {

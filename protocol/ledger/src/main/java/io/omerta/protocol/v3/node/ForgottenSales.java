@@ -33,8 +33,13 @@ final class ForgottenSales {
         times.put(RESTORED, nowMillis);
     }
 
+    @Nullable
+    Long restoredMillis() {
+        return times.get(RESTORED);
+    }
+
     boolean beganBeforeRestore(MoneyLock lock) {
-        Long restoredMillis = times.get(RESTORED);
+        Long restoredMillis = restoredMillis();
         return restoredMillis != null && lock.startSeconds() * Millis.SECOND < restoredMillis + CLOCK_ERROR_MILLIS;
     }
 

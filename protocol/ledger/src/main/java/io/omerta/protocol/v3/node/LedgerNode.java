@@ -179,6 +179,11 @@ public final class LedgerNode {
         restore.begin();
     }
 
+    /** When the node first ran after its latest restore; null if it has had none. */
+    public @Nullable Long restoredMillis() {
+        return provider.restoredMillis();
+    }
+
     /** From now on this object signs nothing by itself. The next one on its store does what is left to do. */
     public void fallSilent() {
         isSilent = true;

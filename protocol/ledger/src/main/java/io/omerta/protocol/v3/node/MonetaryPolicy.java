@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  * Decides when a steward raises the grant, and how fast it releases the admissions that its owner has approved.
  *
  * <p>It goes by the balances of listed members alone, since free identities can fake prices and turnover. It has no state: each admission
- * that it signs has a {@link PolicyNote}, so the history says what is left of its bounds, also after a restore or a handover. A host
+ * that it signs has a {@link PolicyNote}, so the history says what is left of its bounds, also after a handover. A host
  * {@linkplain #read reads}, carries out the {@link #next} decision, and repeats both until there is none.
  *
  * <p>The components are the owner's bounds.
@@ -121,6 +121,15 @@ public record MonetaryPolicy(
         }
         long medianMicros = balances.length == 0 ? grantMicros : balances[balances.length / 2];
         return new Reading(day, balances.length, grantMicros, medianMicros, waiting, released, hasRaised);
+    }
+
+    /**
+     * The first day on which a restored steward may release admissions. Its backup may lack releases up to the day of the restore, and no
+     * answer of the members rules that out: one that is not firm can be held by its newcomer alone, and counts when that returns. A
+     * forgotten raise needs no such care, since a member gets only the highest grant that was signed.
+     */
+    public long firstReleaseDay(long restoredDay) {
+        return restoredDay + periodDays;
     }
 
     /** The rule. Money is plentiful when grants were spent by identities that have left, and each admission may be another such. */

@@ -373,6 +373,11 @@ public final class Provider {
         isJustRestored = lastMillis == Long.MAX_VALUE;
     }
 
+    @Nullable
+    Long restoredMillis() {
+        return forgotten.restoredMillis();
+    }
+
     /** A release proves nothing here: a consumer may sign one for any total. */
     void taken(Statement statement, Fact fact, long nowMillis) {
         if (fact instanceof Lock lock && lock.payee().equals(self) && forgotten.beganBeforeRestore(statement.lock())) {
