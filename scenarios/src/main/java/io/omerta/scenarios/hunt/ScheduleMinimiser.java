@@ -270,8 +270,7 @@ final class ScheduleMinimiser {
             if (fault instanceof ChosenFault) {
                 untilNanos = Math.max(untilNanos, FaultTimes.end(fault));
             } else if (fault instanceof Fault.Reorder && struck.listsReordered()) {
-                long endNanos = fault.healedAt();
-                untilNanos = Math.max(untilNanos, endNanos + Math.min(fault.lingerNanos(), Fault.FOREVER - endNanos));
+                untilNanos = Math.max(untilNanos, fault.quietAt());
             } else {
                 entries.add(String.valueOf(subject.least().yaml("faults[" + i + "]")));
             }

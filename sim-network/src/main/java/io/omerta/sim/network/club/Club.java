@@ -9,6 +9,7 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.world.FullNodes;
 import io.omerta.sim.network.world.Identities;
@@ -28,10 +29,14 @@ final class Club {
     static final long GRANT_MICROS = 100_000_000;
     static final long RATE_MICROS = 6_000_000;
 
+    /** The audit waits no longer for a fault to end. */
+    private static final long AWAITED_NANOS_MAX = 365 * VirtualTime.DAY;
+
     final ClubSpec spec;
     final RuleSet rules;
     final ClubPlan plan;
-    final Disturbances disturbances;
+
+    final Presence presence;
     final Network network;
     final Identities identities;
     final Agenda agenda;
@@ -48,14 +53,15 @@ final class Club {
             ClubSpec spec,
             Network network,
             RandomStreams streams,
-            Disturbances disturbances,
+            List<Fault> faults,
             WorldListener listener,
             IntConsumer wake) {
-        this.disturbances = disturbances;
+
         this.spec = spec;
         this.rules = spec.ruleSet();
         this.network = network;
-        this.plan = new ClubPlan(spec, network.nodes(), streams, disturbances.healedMinute());
+        this.plan = new ClubPlan(spec, network.nodes(), streams, healedMinute(faults));
+        this.presence = new Presence(network, plan.size(), faults);
         this.attackers = new ClubAttackers(spec, plan, network.population(), streams);
         plan.dismiss(attackers.members());
         this.identities = new Identities(SessionsSpec.Signing.SIMULATION, streams.seed(), plan.size(), false);
@@ -74,6 +80,16 @@ final class Club {
         this.trade = new ClubTrade(this);
         this.keys = new ClubKeys(this);
         this.nodes = new FullNodes(network, new ClubParticipants(this).world(), listener);
+    }
+
+    /** Ledgers are promised to agree only some time after the faults are over. */
+    private static int healedMinute(List<Fault> faults) {
+        long nanos = faults.stream()
+                .mapToLong(Fault::quietAt)
+                .filter(end -> end <= AWAITED_NANOS_MAX)
+                .max()
+                .orElse(0);
+        return (int) Math.ceilDiv(nanos, VirtualTime.MINUTE);
     }
 
     /** The fee of an entry, and the ten that an account keeps. */

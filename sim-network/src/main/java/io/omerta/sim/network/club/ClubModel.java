@@ -52,13 +52,7 @@ final class ClubModel implements ReplicationModel, WatchedLedgers {
     private int shownActs;
 
     ClubModel(ClubSpec spec, WorkloadContext context) {
-        this.club = new Club(
-                spec,
-                context.network(),
-                context.streams(),
-                new Disturbances(context.faults()),
-                new Events(),
-                this::wake);
+        this.club = new Club(spec, context.network(), context.streams(), context.faults(), new Events(), this::wake);
         this.plan = club.plan;
         this.events = new ArrayDeque<>(plan.events());
         this.wishes = new ArrayDeque<>(plan.wishes());
@@ -278,6 +272,7 @@ final class ClubModel implements ReplicationModel, WatchedLedgers {
         /** Lists have spread a minute later, and a little after that the owners look. */
         @Override
         public void connectionsChanged() {
+            club.presence.review();
             club.agenda.wakeAt(club.minute() + 1L);
             club.agenda.wakeAt((long) club.minute() + ClubSteward.ADMISSION_MINUTES);
         }

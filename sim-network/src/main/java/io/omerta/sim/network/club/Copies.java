@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,10 @@ final class Copies {
     /** A connection has ended. Both nodes are still as they were, also if one has just lost its disk. */
     void parted(int from, int to, long sinceNanos) {
         long latestNanos = club.nowNanos() - PASSING_NANOS;
-        if (sinceNanos > latestNanos || !club.isHonest(to) || !club.disturbances.spare(latestNanos, club.nowNanos())) {
+        if (sinceNanos > latestNanos
+                || !club.isHonest(to)
+                || !IntStream.of(from, to)
+                        .allMatch(node -> club.presence.hasRun(node, PASSING_NANOS, latestNanos, club.nowNanos()))) {
             return;
         }
         // A node rightly refuses a release that is not due by its own clock.

@@ -30,14 +30,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the ledgers of a club's remaining members show at one moment. Each is read as its node last had it. */
 final class LedgerVerdict {
     /** A provider that runs for so long after the end of a service has closed its lock. */
-    private static final int CLOSING_MINUTES = 5;
+    private static final long CLOSING_NANOS = 5 * VirtualTime.MINUTE;
 
     private record Loser(String name, Excuse excuse) {}
 
@@ -65,6 +64,9 @@ final class LedgerVerdict {
     private final SignedSums signed = new SignedSums();
 
     private final Map<Loser, Long> lostMicros = new LinkedHashMap<>();
+
+    /** Debtors by the plain sums, and their payees. */
+    private final Set<PeerId> inDebt = new LinkedHashSet<>();
 
     private long paidMicros;
     private long firmMicros;
@@ -118,9 +120,10 @@ final class LedgerVerdict {
         return node(member).history().ledger().balanceMicros(club.peer(member));
     }
 
-    /** Whether its balance is promised to entries that wait for more. The plain sums say whether such a debt has a cause. */
+    /** Whether its balance is promised to entries that wait for money, which by the plain sums it or one of its payers lacks. */
     boolean owes(int member) {
-        return node(member).history().ledger().account(club.peer(member)).waits();
+        return inDebt.contains(club.peer(member))
+                && node(member).history().ledger().account(club.peer(member)).waits();
     }
 
     private LedgerNode node(int member) {
@@ -189,12 +192,11 @@ final class LedgerVerdict {
                                                 event.member() == deal.provider && event.kind() == ClubPlan.Kind.LEAVES)
                                         .map(ClubPlan.Event::minute))
                         .anyMatch(loss -> loss >= deal.minute
-                                && IntStream.range(end, loss - CLOSING_MINUTES)
-                                        .noneMatch(from -> club.plan.areOnline(
-                                                        deal.provider, deal.provider, from, from + CLOSING_MINUTES)
-                                                && club.disturbances.spare(
-                                                        from * VirtualTime.MINUTE,
-                                                        (from + CLOSING_MINUTES) * VirtualTime.MINUTE)));
+                                && !club.presence.hasRun(
+                                        deal.provider,
+                                        CLOSING_NANOS,
+                                        end * VirtualTime.MINUTE,
+                                        loss * VirtualTime.MINUTE));
     }
 
     /** A lock that nobody closes must not hold its amount for ever. */
@@ -277,7 +279,9 @@ final class LedgerVerdict {
                 staying.cardinality() < club.count() || club.plan.members().anyMatch(this::hasLostDisk),
                 () -> "accounts are overdrawn by " + credits(debt) + ", although nobody has lost anything");
         // A debt excuses only the debtors and their payees.
-        PlainSums.of(history).balancesMicros(this::stays).forEach(this::expectBalance);
+        Map<PeerId, Long> sure = PlainSums.of(history).balancesMicros(this::stays);
+        sure.forEach(this::expectBalance);
+        accounts().stream().filter(account -> !sure.containsKey(account)).forEach(inDebt::add);
     }
 
     private void expectBalance(PeerId account, long sum) {

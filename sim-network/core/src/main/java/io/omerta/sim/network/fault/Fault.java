@@ -37,6 +37,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         return 0;
     }
 
+    /** When nothing that it has delayed is under way any more; {@link #FOREVER} if never. */
+    @API(status = API.Status.INTERNAL)
+    default long quietAt() {
+        return healedAt() + Math.min(lingerNanos(), FOREVER - healedAt());
+    }
+
     /** Whether nodes may crash through it. */
     default boolean mayCrash() {
         return this instanceof Crash || this instanceof ProcessFault;
@@ -221,8 +227,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
      * @param probability loss probability in the good state, in [0, 1]
      * @param burst Gilbert-Elliott bursts, or null for independent losses
      */
-    record Loss(long at, long duration, NodeSelector nodes, double probability, @Nullable Burst burst)
-            implements NodeFault {
+    record Loss(
+            long at,
+            long duration,
+            NodeSelector nodes,
+            double probability,
+            @Nullable Burst burst) implements NodeFault {
         public Loss {
             Bounds.time(at, duration);
             Bounds.probability("the loss probability", probability);

@@ -26,6 +26,10 @@ import org.apiguardian.api.API;
 /** What every replication says of its network, whatever its nodes do. */
 @API(status = API.Status.STABLE)
 public final class NetworkFindings {
+    /** The id of the check that no message has vanished. */
+    @API(status = API.Status.INTERNAL)
+    public static final String ACCOUNTING = "accounting";
+
     private final Network network;
     private final DelayStatistics delays;
     private final NodesUp up;
@@ -207,7 +211,7 @@ public final class NetworkFindings {
     public List<Check> checks() {
         Accounting books = network.accounting();
         return List.of(new Check(
-                "accounting",
+                ACCOUNTING,
                 "every message sent, duplicates included, was delivered, was dropped or is in flight",
                 books.balances(),
                 books.sent() + " sent + " + books.duplicated() + " duplicates = " + books.delivered() + " delivered + "
