@@ -80,8 +80,7 @@ class FindingsIT {
                     public void start() {
                         // While rules react to a run, its list of faults has an entry without nodes for each.
                         boolean foresees = context.faults().stream().anyMatch(fault -> fault.nodes().equals(new NodeSelector.Ids(List.of())));
-                        if (!quirk.equals("checks-nothing")) {
-                            calm.require(!(quirk.equals("foresees") && foresees), () -> "it has seen a rule");
+                        if (!quirk.startsWith("checks-")) { calm.require(!(quirk.equals("foresees") && foresees), () -> "it has seen a rule");
                         }
                         network.kernel().scheduleControl(900_000_000, "end", () -> {});
                         network.send(0, 1, hello, 100, 0, null);
@@ -105,8 +104,7 @@ class FindingsIT {
                     @Override
                     public void onCrash(int node, boolean durableStateLost) {
                         hasCrashed = true;
-                        if (!quirk.equals("checks-nothing")) {
-                            calm.require(!quirk.equals("fragile") && !quirk.equals("slow"), () -> "a node has crashed");
+                        if (!quirk.equals("checks-nothing") && (node == 0 || !quirk.equals("checks-rarely"))) { calm.require(!quirk.equals("fragile") && !quirk.equals("slow"), () -> "a node has crashed");
                         }
                         if (quirk.equals("throws")) {
                             throw new IllegalStateException("lost its head");
@@ -232,6 +230,14 @@ class FindingsIT {
 
         assertSays(hunt(2, "--runs 30", idle), "calm was inconclusive in 30 of 30 runs");
         assertSays(redteam(2, "--attempts 12", idle), "left a property open");
+    }
+
+    @Test
+    void aCheckThatFewRunsReachGivesAVerdict() throws IOException {
+        String output = hunt(0, "--runs 30", "workload.quirk=checks-rarely");
+
+        String table = user.read(output.replaceAll("(?s).*all runs: ~/(\\S*).*", "$1"));
+        assertTrue(table.lines().filter(row -> row.contains("inconclusive")).count() > 15, table);
     }
 
     @Test

@@ -58,7 +58,11 @@ class HuntedProgramsIT {
                 class Model(sim.Node):
                     checks = {"fine": "all is well"}
                 %s
-                sim.serve(Model)
+                class Checked(Model):
+                    def start(self):
+                        self.check("fine", True)
+                        super().start()
+                sim.serve(Checked)
                 """.formatted(methods.indent(4)));
         user.write("s.yaml", """
                 schema_version: 2

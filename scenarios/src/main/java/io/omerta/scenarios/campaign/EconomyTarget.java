@@ -189,7 +189,7 @@ public final class EconomyTarget implements PlanTarget {
         return trial.violated().stream()
                 .map(violation -> "\"" + violation.statement() + "\" is violated: " + violation.measured())
                 .findFirst()
-                .or(() -> trial.inconclusive().stream()
+                .or(() -> trial.open().stream()
                         .map(check -> "\"" + check.statement() + "\" is inconclusive: " + check.measured())
                         .findFirst());
     }

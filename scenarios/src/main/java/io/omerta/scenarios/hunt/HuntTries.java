@@ -84,7 +84,7 @@ public final class HuntTries implements AutoCloseable {
                 seed == null ? "" : seed,
                 !violated.isEmpty()
                         ? Outcome.VIOLATED
-                        : trial == null || !trial.inconclusive().isEmpty() ? Outcome.INCONCLUSIVE : Outcome.HELD,
+                        : trial == null || !trial.open().isEmpty() ? Outcome.INCONCLUSIVE : Outcome.HELD,
                 violated,
                 row);
     }

@@ -5,9 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the runs in which a property was neither violated nor shown to hold. */
+/**
+ * Counts the runs in which a property was neither violated nor shown to hold. Those in which no check had a case count only if all are
+ * such: faults may be what leads a model to its checks.
+ */
 public final class InconclusiveChecks {
     private final Map<String, Tally> tallies = new LinkedHashMap<>();
+    private final Map<String, Tally> all = new LinkedHashMap<>();
+    private boolean hadVerdict;
 
     /** @param reason in the first of these runs */
     public record Tally(String id, long runs, String reason) {
@@ -19,7 +24,13 @@ public final class InconclusiveChecks {
     }
 
     void add(Trial trial) {
-        for (Check check : trial.inconclusive()) {
+        count(trial.inconclusive(), tallies);
+        count(trial.open(), all);
+        hadVerdict |= trial.open().isEmpty();
+    }
+
+    private static void count(List<Check> checks, Map<String, Tally> tallies) {
+        for (Check check : checks) {
             tallies.merge(
                     check.id(),
                     new Tally(check.id(), 1, check.measured()),
@@ -28,6 +39,6 @@ public final class InconclusiveChecks {
     }
 
     public List<Tally> all() {
-        return List.copyOf(tallies.values());
+        return List.copyOf((hadVerdict ? tallies : all).values());
     }
 }

@@ -130,7 +130,7 @@ public final class PlanTrials {
 
     /** Why a run has left open a property that counts, if it has. */
     public Optional<String> undecided(Trial trial) {
-        return trial.inconclusive().stream()
+        return trial.open().stream()
                 .filter(check -> counts(check.id()))
                 .findFirst()
                 .map(check -> check.id() + ": " + check.measured());

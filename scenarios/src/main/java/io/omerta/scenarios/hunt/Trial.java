@@ -15,6 +15,7 @@ import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.client.StandardService;
+import io.omerta.sim.network.observe.NetworkFindings;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
@@ -51,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * @param isOutOfTime whether it failed because an event was due after the kernel's last time
  * @param tables such as the history of operations
  * @param notices the run's warnings
- * @param inconclusive the checks that gave up, that of a history with nothing to check, and all if none had a case
+ * @param inconclusive the checks that gave up, and that of a history with nothing to check
+ * @param idle the other checks, if none of them had a case
  */
 public record Trial(
         List<Violation> violated,
@@ -63,12 +65,14 @@ public record Trial(
         boolean isOutOfTime,
         List<Records> tables,
         List<Notice> notices,
-        List<Check> inconclusive) {
+        List<Check> inconclusive,
+        List<Check> idle) {
     /** Stands for the property that a run comes to its end. */
     public static final String FAILURE = ProgramModel.COMPLETES;
 
     /** Checks that say nothing about a protocol. */
-    private static final Set<String> OF_ANY_MODEL = Set.of("accounting", ProgramModel.COMPLETES, ProgramModel.REPEATS);
+    private static final Set<String> OF_ANY_MODEL =
+            Set.of(NetworkFindings.ACCOUNTING, ProgramModel.COMPLETES, ProgramModel.REPEATS);
 
     private static final RunCommandLine COMMAND = new RunCommandLine(List.of(), "", "", List.of());
 
@@ -93,6 +97,11 @@ public record Trial(
                 .orElse(null);
     }
 
+    /** The checks that this run alone leaves without a verdict. */
+    public List<Check> open() {
+        return Stream.concat(inconclusive.stream(), idle.stream()).toList();
+    }
+
     /** The violations of some properties. */
     List<Violation> violated(Predicate<String> counts) {
         return violated.stream().filter(each -> counts.test(each.id())).toList();
@@ -100,7 +109,8 @@ public record Trial(
 
     /** For a run whose events no scenario repeats exactly. */
     Trial withoutTrace() {
-        return new Trial(violated, events, "", endNanos, coverage, metrics, isOutOfTime, tables, notices, inconclusive);
+        return new Trial(
+                violated, events, "", endNanos, coverage, metrics, isOutOfTime, tables, notices, inconclusive, idle);
     }
 
     /**
@@ -194,6 +204,7 @@ public record Trial(
                     failure instanceof FailedRun run && run.isOutOfTime(),
                     List.of(),
                     List.of(),
+                    List.of(),
                     List.of());
         } catch (InconclusiveRun | CancellationException nothing) {
             return null;
@@ -218,21 +229,28 @@ public record Trial(
                         findings(outcome)
                                 .flatMap(found -> found.notices().stream())
                                 .toList(),
+                        findings(outcome).flatMap(Trial::inconclusive).toList(),
                         findings(outcome)
-                                .flatMap(found -> inconclusive(found, scenario))
+                                .flatMap(found -> idle(found, scenario))
                                 .toList());
     }
 
     /** A check may be meant for what few runs come by, so that it is no loss if it has nothing to check, as long as another has. */
-    private static Stream<Check> inconclusive(ReplicationFindings found, Scenario scenario) {
+    private static Stream<Check> idle(ReplicationFindings found, Scenario scenario) {
         boolean checksNothing = scenario.expectations().isEmpty()
                 && scenario.attack() == null
                 && found.checks().stream().noneMatch(check -> check.exercised() && !OF_ANY_MODEL.contains(check.id()));
+        return found.checks().stream()
+                .filter(check -> checksNothing
+                        && !check.exercised()
+                        && inconclusive(found).noneMatch(check::equals));
+    }
+
+    private static Stream<Check> inconclusive(ReplicationFindings found) {
         boolean hasHistory =
                 found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
         return found.checks().stream()
                 .filter(check -> check.isUndecided()
-                        || (checksNothing && !check.exercised())
                         || (hasHistory
                                 && !check.exercised()
                                 && Stream.of(StandardService.Type.values())
