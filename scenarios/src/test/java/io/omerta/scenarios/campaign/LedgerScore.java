@@ -4,10 +4,12 @@ import io.omerta.scenarios.campaign.LedgerCheck.Detector;
 import io.omerta.scenarios.campaign.LedgerScoreWorker.Fate;
 import io.omerta.scenarios.campaign.LedgerScoreWorker.Result;
 import io.omerta.scenarios.campaign.LedgerScoreWorker.Usual;
+import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,6 +59,11 @@ public final class LedgerScore {
                 ? Path.of(arguments[2])
                 : Files.createTempDirectory(Files.createDirectories(Path.of("out/score")), "seed-" + seed + "-");
         Path module = Path.of("protocol/ledger");
+        if (!claim(folder, module, seed, count)) {
+            System.err.println(folder
+                    + " holds the results of another seed, count or ledger; leave the folder out to begin a new run");
+            System.exit(INVALID_INPUT);
+        }
         List<MutationDetails> all = draw(module, seed);
         System.out.println("drawing from " + all.size() + " mutants, in " + folder);
         LedgerScore score = new LedgerScore(
@@ -66,6 +73,22 @@ public final class LedgerScore {
                     + failing.seen().finding());
         }
         score.print(count);
+    }
+
+    /** Whether a folder is new or belongs to this run. Its answers are filed by the mutants' places in the draw. */
+    static boolean claim(Path folder, Path module, long seed, int count) throws IOException {
+        StringBuilder classes = new StringBuilder();
+        try (Stream<Path> files = Files.walk(module.resolve("target/classes"))) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                classes.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        String run = seed + " " + count + " " + Json.sha256(classes.toString());
+        Path file = Files.createDirectories(folder).resolve("run.txt");
+        if (!Files.exists(file)) {
+            Files.writeString(file, run);
+        }
+        return Files.readString(file).equals(run);
     }
 
     /** In the order of a seed. The judge and the audit check the ledger, and are no part of it. */

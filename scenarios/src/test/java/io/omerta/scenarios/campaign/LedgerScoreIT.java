@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.campaign.LedgerScoreWorker.Fate;
 import io.omerta.scenarios.campaign.LedgerScoreWorker.Result;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +42,19 @@ class LedgerScoreIT {
         assertTrue(quorum.evidence().contains("firm-payments-stay"), quorum.evidence());
         assertEquals(Fate.NEVER_RUNS, score.attack(1).fate());
         assertEquals(Fate.UNCHANGED, score.attack(2).fate());
+    }
+
+    @Test
+    void aFolderContinuesOnlyItsOwnRun(@TempDir Path module) throws Exception {
+        Path code = Files.writeString(
+                Files.createDirectories(module.resolve("target/classes")).resolve("A.class"), "one");
+
+        assertTrue(LedgerScore.claim(folder, module, 1, 60));
+        assertTrue(LedgerScore.claim(folder, module, 1, 60));
+        assertFalse(LedgerScore.claim(folder, module, 2, 60));
+        assertFalse(LedgerScore.claim(folder, module, 1, 61));
+        Files.writeString(code, "two");
+        assertFalse(LedgerScore.claim(folder, module, 1, 60));
     }
 
     @Test

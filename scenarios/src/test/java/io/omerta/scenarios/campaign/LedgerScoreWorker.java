@@ -161,6 +161,9 @@ final class LedgerScoreWorker {
             try {
                 return task.get(1, TimeUnit.SECONDS);
             } catch (ExecutionException e) {
+                if (e.getCause() instanceof VerifyError || e.getCause() instanceof ClassFormatError) {
+                    throw new IllegalStateException("the mutant is no valid class, so nothing has noticed it", e);
+                }
                 return new Seen("crashes: " + e.getCause(), "");
             } catch (TimeoutException e) {
                 if (cpuMillis() - before > limitMillis) {
