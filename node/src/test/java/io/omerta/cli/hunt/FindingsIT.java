@@ -229,6 +229,7 @@ class FindingsIT {
         String idle = "workload.quirk=checks-nothing";
 
         assertSays(hunt(2, "--runs 30", idle), "calm was inconclusive in 30 of 30 runs");
+        assertSays(hunt(2, "--runs 30", idle, "expect=[{metric: network.sent, at_least: 1}]"), "calm was inconclusive");
         assertSays(redteam(2, "--attempts 12", idle), "left a property open");
     }
 

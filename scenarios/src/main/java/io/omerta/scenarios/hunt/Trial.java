@@ -237,7 +237,8 @@ public record Trial(
 
     /** A check may be meant for what few runs come by, so that it is no loss if it has nothing to check, as long as another has. */
     private static Stream<Check> idle(ReplicationFindings found, Scenario scenario) {
-        boolean checksNothing = scenario.expectations().isEmpty()
+        // Searches ignore the expectations that something happens.
+        boolean checksNothing = scenario.expectations().stream().allMatch(FirstFailure::wantsSomething)
                 && scenario.attack() == null
                 && found.checks().stream().noneMatch(check -> check.exercised() && !OF_ANY_MODEL.contains(check.id()));
         return found.checks().stream()

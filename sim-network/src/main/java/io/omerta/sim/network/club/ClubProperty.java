@@ -8,7 +8,7 @@ record ClubProperty(String id, String statement, Findings findings) {
     Check check(boolean isJudged) {
         Check check = new Check(id, statement, findings.violations() == 0, findings.toString());
         if (!isJudged) {
-            return check.idle("the run ended before the club was judged; remove \"duration\"");
+            return check.undecided("the run ended before the club was judged; remove \"duration\"");
         }
         return findings.checked() > 0 ? check : check.idle("the club had no case to check");
     }
