@@ -205,7 +205,7 @@ final class HuntTarget implements Target {
         if (result.unrepeated() > 0) {
             doubts.add(result.unrepeated() + ofAll
                     + " had a violation that the same faults did not cause again when they were written into the"
-                    + " scenario; raise --budget or --runs to look further");
+                    + " scenario (" + result.firstUnrepeated() + "); raise --budget or --runs to look further");
         }
         if (result.unsearched() > 0) {
             doubts.add(result.unsearched()

@@ -245,7 +245,12 @@ class FindingsIT {
     void aViolationThatItsWrittenFaultsDoNotRepeatIsInconclusive() {
         String output = hunt(2, "--runs 40", "workload.quirk=foresees");
 
-        assertSays(output, "had a violation that the same faults did not cause again");
+        assertSays(
+                output,
+                "had a violation that the same faults did not cause again",
+                "(with seed ",
+                ", calm: ",
+                "it has seen a rule");
         assertFalse(Files.exists(user.folder().resolve("found.yaml")));
     }
 

@@ -54,7 +54,7 @@ record Attempt(
      * @param violations those that the search is after, and that the draft has
      * @param kinds of the faults that it had
      * @param hasEndlessRule whether a rule was stopped because it kept firing
-     * @param isUnrepeated whether it had a violation that the draft has not
+     * @param unrepeated a violation that it had and the draft has not, or null
      */
     record Outcome(
             ScenarioDraft draft,
@@ -63,7 +63,7 @@ record Attempt(
             RunSteps steps,
             Set<FaultKind> kinds,
             boolean hasEndlessRule,
-            boolean isUnrepeated) {}
+            Trial.@Nullable Violation unrepeated) {}
 
     /** Watches a run, and lets rules react to it. */
     private final class Watch implements ScenarioReplication.TraceWatch {
@@ -142,10 +142,11 @@ record Attempt(
                     .run(isWanted, isOver);
         }
         ScenarioDraft draft = setting.written(seed, faults);
-        boolean hasViolation = !violations(trial, isWanted).isEmpty();
+        List<Trial.Violation> seen = violations(trial, isWanted);
+        boolean hasViolation = !seen.isEmpty();
         if ((!isChecked || hasViolation || isExact) && draft.load() == null) {
             return hasViolation
-                    ? Optional.of(new Outcome(draft, null, List.of(), watch.steps, kinds, false, true))
+                    ? Optional.of(new Outcome(draft, null, List.of(), watch.steps, kinds, false, seen.getFirst()))
                     : Optional.empty();
         }
         // What was found is worth the time of its confirmation, even in a search that has been interrupted.
@@ -154,7 +155,7 @@ record Attempt(
             trial = hasViolation || isExact ? written(draft, isGivenUp) : trial == null ? null : trial.withoutTrace();
         }
         List<Trial.Violation> violations = violations(trial, isWanted);
-        boolean isUnrepeated = hasViolation && violations.isEmpty();
+        Trial.Violation unrepeated = hasViolation && violations.isEmpty() ? seen.getFirst() : null;
         if (eager != null && !violations.isEmpty()) {
             ScenarioDraft plain = own.written(seed, faults).with(moves);
             Trial withOwnClients = written(plain, isGivenUp);
@@ -167,7 +168,7 @@ record Attempt(
         }
         boolean hasEndlessRule = reactions != null && reactions.hasEndlessRule();
         return Optional.of(
-                new Outcome(draft, judged(trial), violations, watch.steps, kinds, hasEndlessRule, isUnrepeated));
+                new Outcome(draft, judged(trial), violations, watch.steps, kinds, hasEndlessRule, unrepeated));
     }
 
     private @Nullable Trial written(ScenarioDraft draft, BooleanSupplier isOver) {

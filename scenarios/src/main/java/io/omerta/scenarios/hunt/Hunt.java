@@ -69,6 +69,7 @@ public final class Hunt {
     private int unjudged;
     private int endless;
     private int unrepeated;
+    private String firstUnrepeated = "";
     private int unsearched;
 
     /** A declared setting may be far larger than the written one, but it must not flood for ever. */
@@ -121,6 +122,7 @@ public final class Hunt {
      * @param untried kinds of fault that it should have tried, and that no run with a result had
      * @param endless runs in which a rule was stopped because it kept setting itself off
      * @param unrepeated runs with a violation that their single faults did not cause again
+     * @param firstUnrepeated the seed and the violation of the first of these
      * @param unsearched declared settings whose run had no result even without added faults
      */
     public record Result(
@@ -131,9 +133,10 @@ public final class Hunt {
             List<String> untried,
             int endless,
             int unrepeated,
+            String firstUnrepeated,
             int unsearched) {
         /** Of a hunt in which no run has ended. */
-        public static final Result NONE = new Result(null, 0, Set.of(), 0, List.of(), 0, 0, 0);
+        public static final Result NONE = new Result(null, 0, Set.of(), 0, List.of(), 0, 0, "", 0);
     }
 
     /** Sees every run of a hunt when it has ended. */
@@ -275,7 +278,8 @@ public final class Hunt {
                         searches.stream().allMatch(search -> search.untried().contains(kind)))
                 .map(FaultKind::word)
                 .toList();
-        return new Result(found, covered(), anyway, unjudged, untried, endless, unrepeated, unsearched);
+        return new Result(
+                found, covered(), anyway, unjudged, untried, endless, unrepeated, firstUnrepeated, unsearched);
     }
 
     private boolean isOver() {
@@ -316,7 +320,7 @@ public final class Hunt {
         Trial trial = Trial.of(setting.scenario(), settingEventsMax, this::isOver, steps);
         List<Trial.Violation> violations = trial == null ? List.of() : trial.violated(wanted(setting.scenario()));
         return new Ended(
-                new Attempt.Outcome(draft, trial, violations, steps, Set.of(), false, false),
+                new Attempt.Outcome(draft, trial, violations, steps, Set.of(), false, null),
                 trial == null ? 0 : mostEvents(trial),
                 isNew -> {
                     if (trial != null) {
@@ -340,7 +344,11 @@ public final class Hunt {
         run.learner().accept(trial != null && cover(trial.coverage()));
         unjudged += trial == null && !trials.budget().isOver() ? 1 : 0;
         endless += outcome.hasEndlessRule() ? 1 : 0;
-        unrepeated += outcome.isUnrepeated() ? 1 : 0;
+        Trial.Violation lost = outcome.unrepeated();
+        if (lost != null && unrepeated++ == 0) {
+            firstUnrepeated = "with seed " + outcome.draft().value("seed") + ", " + lost.id() + ": "
+                    + lost.measured().lines().findFirst().orElse("");
+        }
         for (Trial.Violation violation : outcome.violations()) {
             if (found == null) {
                 ScenarioDraft alone = FirstFailure.expectingOnly(outcome.draft(), violation.id());

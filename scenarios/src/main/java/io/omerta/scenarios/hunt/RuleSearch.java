@@ -195,7 +195,7 @@ final class RuleSearch {
     /** @param isNew whether the run took a transition of the model that no earlier one did */
     void learn(Proposal proposal, Attempt.Outcome outcome, boolean isNew) {
         // Some workloads plan ahead by the times of their faults, which reactions cannot tell them.
-        isExact |= outcome.isUnrepeated();
+        isExact |= outcome.unrepeated() != null;
         if (outcome.trial() == null) {
             rules.flooded(proposal.recipe.rules());
             return;

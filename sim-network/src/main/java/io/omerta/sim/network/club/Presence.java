@@ -5,6 +5,7 @@ import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.fault.Triggers;
+import io.omerta.sim.network.world.Connections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,7 +43,7 @@ final class Presence implements Triggers.Observer {
     Presence(Network network, int nodes, List<Fault> faults) {
         this.network = network;
         this.records = IntStream.range(0, nodes).mapToObj(node -> new Record()).toList();
-        if (faults.stream().anyMatch(ChosenFault.DelayMessage.class::isInstance)) {
+        if (!faults.isEmpty()) {
             network.conditions().triggers().observe(this);
         }
     }
@@ -80,9 +81,21 @@ final class Presence implements Triggers.Observer {
     @Override
     public void onStrike(int number, ChosenFault fault, long delayNanos) {
         if (fault instanceof ChosenFault.DelayMessage) {
-            delay(records.get(sender), delayNanos);
-            delay(records.get(receiver), delayNanos);
+            delayBoth(delayNanos);
+        } else if (fault instanceof ChosenFault.DropMessage) {
+            // By then it has been sent again, or its connection has ended.
+            delayBoth(Connections.TIMEOUT_NANOS);
         }
+    }
+
+    @Override
+    public void onKept(long untilNanos) {
+        delayBoth(untilNanos - network.kernel().now());
+    }
+
+    private void delayBoth(long nanos) {
+        delay(records.get(sender), nanos);
+        delay(records.get(receiver), nanos);
     }
 
     private void delay(Record record, long nanos) {

@@ -9,6 +9,7 @@ import io.omerta.sim.network.TestNetworks;
 import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.fault.Triggers;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,7 +20,10 @@ class PresenceTest {
     private static final NodeSelector FIRST = new NodeSelector.Ids(List.of("n0"));
 
     private static List<String> minutes(Fault... faults) {
-        TestNetwork net = TestNetwork.plain(TestNetworks.fast(3));
+        return minutes(TestNetwork.plain(TestNetworks.fast(3)), faults);
+    }
+
+    private static List<String> minutes(TestNetwork net, Fault... faults) {
         Presence presence = new Presence(net.network(), 3, List.of(faults));
         net.network().conditions().watch(node -> net.at(net.kernel().now(), presence::review));
         net.at(0, presence::review).sendAt(70 * SECOND, 1, 0, 100, 0).at(8 * MINUTE, () -> {});
@@ -76,5 +80,25 @@ class PresenceTest {
                 new ChosenFault.Delay(2 * MINUTE, false));
 
         assertEquals(List.of("x...xxxx", "x...xxxx", "xxxxxxxx"), minutes(late));
+    }
+
+    @Test
+    void soDoesOneThatARuleOfASearchKeepsBack() {
+        TestNetwork net = TestNetwork.plain(TestNetworks.fast(3));
+        net.network()
+                .conditions()
+                .triggers()
+                .setKeeper((from, to, type) -> new Triggers.Kept(false, 190 * SECOND, release -> {}));
+        Fault placeholder = new Fault.Slow(0, 8 * MINUTE, new NodeSelector.Ids(List.of()), 0);
+
+        assertEquals(List.of("x...xxxx", "x...xxxx", "xxxxxxxx"), minutes(net, placeholder));
+    }
+
+    @Test
+    void aDroppedMessageExcusesBothEndsUntilItIsSentAgain() {
+        Fault lost = new ChosenFault.DropMessage(
+                0, 8 * MINUTE, new NodeSelector.All(), FIRST, List.of(), ChosenFault.Choice.nth(1));
+
+        assertEquals(List.of("x.xxxxxx", "x.xxxxxx", "xxxxxxxx"), minutes(lost));
     }
 }

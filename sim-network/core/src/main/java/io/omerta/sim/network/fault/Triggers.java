@@ -45,6 +45,9 @@ public final class Triggers {
          * @param delayNanos of the message or its copy, else 0
          */
         default void onStrike(int number, ChosenFault fault, long delayNanos) {}
+
+        /** The message that was reported last is {@linkplain Keeper kept back}, at the most until a time. */
+        default void onKept(long untilNanos) {}
     }
 
     /**
@@ -164,7 +167,11 @@ public final class Triggers {
 
     /** See {@link Keeper#keep}. */
     public @Nullable Kept keep(int from, int to, String type) {
-        return keeper == null ? null : keeper.keep(from, to, type);
+        Kept kept = keeper == null ? null : keeper.keep(from, to, type);
+        if (kept != null && !kept.isCopy()) {
+            observers.forEach(observer -> observer.onKept(kept.untilNanos()));
+        }
+        return kept;
     }
 
     /** Whether nobody counts, as in most runs. */
