@@ -162,6 +162,26 @@ class ClubAttackersIT {
     }
 
     @Test
+    void theKeyOfAnAppointmentThatStillWaitsIsTheNewest() {
+        RunOutcome run = Runs.run(Runs.scenario("""
+        schema_version: 3
+        name: waiting-appointment
+        seed: 1109257152
+        replications: 1
+        network: {preset: omerta, nodes: 7}
+        workload:
+          type: club
+          handover: 1E-38
+          owners_intervene: true
+          hardships: {rollback: 1}
+          ledger: {newcomer_grant: 1}
+          faulty: [{nodes: {count: 1}, behaviour: twice-locking-consumer}]
+        """));
+
+        assertEquals(Outcome.HELD, Runs.verdict(run, "members-connected").outcome());
+    }
+
+    @Test
     void minimisingMakesNoFaultLastForEver() {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("hunts", "club-attackers.yaml"),

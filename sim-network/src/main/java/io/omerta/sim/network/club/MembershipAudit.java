@@ -105,7 +105,11 @@ final class MembershipAudit {
                 newest.stewards().stream().anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
                         && Arrays.stream(staying)
                                 .noneMatch(node -> keys.of(node).key().id().equals(keyId));
-        String commonId = isKeyLost ? keys.of(staying[0]).key().id() : keyId;
+        // The invite of an appointment that has not begun carries a key that no list names yet.
+        String firstId = keys.of(staying[0]).key().id();
+        boolean isAhead =
+                !newest.keyIds().contains(firstId) && !newest.keys().retired().contains(firstId);
+        String commonId = isKeyLost || isAhead ? firstId : keyId;
         for (int node : staying) {
             connections.expect(
                     club.list(node).number() == newest.number(),
