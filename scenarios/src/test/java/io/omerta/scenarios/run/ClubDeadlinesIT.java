@@ -58,13 +58,13 @@ class ClubDeadlinesIT {
 
     /** A delay of 20 minutes that is no fault stands for a ledger that keeps its statements back. The steward then loses its disk. */
     @ParameterizedTest
-    @CsvSource({"node_3, true", "node_0, false"})
-    void aLostStatementIsExcusedOnlyByAFaultOnItsWay(String slowed, boolean isBlamed) {
+    @CsvSource({"node_3, 0, true", "node_0, 0, false", "node_0, 590, true"})
+    void aLostStatementIsExcusedOnlyByAFaultOnItsWay(String slowed, int fromSeconds, boolean isBlamed) {
         RunOutcome run = Runs.run(Runs.scenario(
                 CLUB, "network={nodes: 4, preset: {latency: 20 min}}", "workload.rentals_per_day=0.01", """
                 faults=[{type: crash, at: 600 s, duration: 1 s, nodes: [node_0], lose_durable_state: true, in_flight: drop}, \
-                {type: slow, at: 0 s, duration: 3 d, nodes: [%s], processing_delay: 1 s}]""".formatted(
-                                slowed)));
+                {type: slow, at: %d s, duration: 3 d, nodes: [%s], processing_delay: 1 s}]""".formatted(
+                                fromSeconds, slowed)));
 
         String measured = Runs.verdict(run, "plain-sums").measured();
         assertEquals(isBlamed, measured.contains("is lost, although its holder had a neighbour"), measured);

@@ -65,7 +65,7 @@ final class ClubAudit {
             return;
         }
         // A new term can decide rivals otherwise, so the balances are then judged again.
-        if (verdict != null && !isOver() && steward.done().size() > actsJudged) {
+        if (verdict != null && verdict.holds() && !isOver() && steward.done().size() > actsJudged) {
             verdict = null;
             unspent.clear();
         }

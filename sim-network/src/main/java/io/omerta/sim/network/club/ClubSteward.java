@@ -144,6 +144,7 @@ final class ClubSteward {
         }
         if (expels) {
             unwanted.set(member);
+            club.member(member).expelledMinute = Math.min(club.member(member).expelledMinute, club.minute());
             if (defiance.nextBoolean()) {
                 club.keys.defy(member);
             }

@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,15 +58,14 @@ final class Copies {
 
     /** A connection has ended. Both nodes are still as they were, also if one has just lost its disk. */
     void parted(int from, int to, long sinceNanos) {
-        long latestNanos = club.nowNanos() - PASSING_NANOS;
-        if (sinceNanos > latestNanos
-                || !club.isHonest(to)
-                || !IntStream.of(from, to)
-                        .allMatch(node -> club.presence.hasRun(node, PASSING_NANOS, latestNanos, club.nowNanos()))) {
+        Presence.Period chance =
+                club.presence.lastTogether(to, from, PASSING_NANOS, sinceNanos).orElse(null);
+        if (chance == null || !club.isHonest(to)) {
             return;
         }
+        long latestNanos = chance.untilNanos() - PASSING_NANOS;
         // A node rightly refuses a release that is not due by its own clock.
-        long itsSeconds = club.clockSeconds(club.network.clockNanos(to) - PASSING_NANOS);
+        long itsSeconds = club.clockSeconds(latestNanos + chance.clockErrorNanos());
         takenNanos.getOrDefault(from, Collections.emptyMap()).forEach((id, nanos) -> {
             if (nanos <= latestNanos
                     && !holds(to, id)

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -180,23 +181,21 @@ final class LedgerVerdict {
                 && club.member(deal.consumer).lossMinutes.stream().allMatch(loss -> loss < deal.minute);
     }
 
-    /** Whether the provider was expelled, or left or lost its disk before it had run for a while after the end of the service. */
+    /** Whether the provider was expelled, left or lost its disk before it had run for a while after the end of the service. */
     private boolean couldNotClose(Deal deal, MoneyLock lock) {
         int end = Math.min(deal.endedMinute, deal.minute + (int) ((lock.endSeconds() - lock.startSeconds()) / 60));
         Member provider = club.member(deal.provider);
-        return (!staying.get(deal.provider) && club.plan.staying().get(deal.provider))
-                || Stream.concat(
-                                provider.lossMinutes.stream(),
-                                club.plan.events().stream()
-                                        .filter(event ->
-                                                event.member() == deal.provider && event.kind() == ClubPlan.Kind.LEAVES)
-                                        .map(ClubPlan.Event::minute))
-                        .anyMatch(loss -> loss >= deal.minute
-                                && !club.presence.hasRun(
-                                        deal.provider,
-                                        CLOSING_NANOS,
-                                        end * VirtualTime.MINUTE,
-                                        loss * VirtualTime.MINUTE));
+        IntStream losses = Stream.concat(
+                        provider.lossMinutes.stream(),
+                        club.plan.events().stream()
+                                .filter(event ->
+                                        event.member() == deal.provider && event.kind() == ClubPlan.Kind.LEAVES)
+                                .map(ClubPlan.Event::minute))
+                .mapToInt(minute -> minute);
+        int last = losses.filter(loss -> loss >= deal.minute).reduce(provider.expelledMinute, Math::min);
+        return last != Integer.MAX_VALUE
+                && !club.presence.hasRun(
+                        deal.provider, CLOSING_NANOS, end * VirtualTime.MINUTE, last * VirtualTime.MINUTE);
     }
 
     /** A lock that nobody closes must not hold its amount for ever. */

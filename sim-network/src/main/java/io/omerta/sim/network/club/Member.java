@@ -34,6 +34,9 @@ final class Member {
     /** Whether it is an attacker, and has begun to misbehave. */
     boolean hasTurned;
 
+    /** When a steward first ordered its expulsion. */
+    int expelledMinute = Integer.MAX_VALUE;
+
     /** The grant that its owner has seen. */
     long grantMicros;
 

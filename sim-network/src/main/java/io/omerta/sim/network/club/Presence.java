@@ -8,17 +8,29 @@ import io.omerta.sim.network.fault.Triggers;
 import io.omerta.sim.network.world.Connections;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * When each node has really run unhindered: it was awake, its clock kept its pace, no other fault acted on it, and nothing that a fault had
+ * When each node has really run unhindered: it was awake, its clock kept its pace, no fault slowed or lost its work, and nothing that a fault had
  * delayed on its way to or from it was still under way. Only then can the audit hold it to a deadline. Partitions hinder no node; they
  * end connections.
  */
 final class Presence implements Triggers.Observer {
     private static final long NEVER = Fault.FOREVER;
 
-    private record Period(long fromNanos, long untilNanos) {}
+    /** @param clockErrorNanos what its node's clock showed too much */
+    record Period(long fromNanos, long untilNanos, long clockErrorNanos) {
+        /** The part of it between two times. */
+        Period within(long from, long until) {
+            return new Period(Math.max(fromNanos, from), Math.min(untilNanos, until), clockErrorNanos);
+        }
+
+        boolean lasts(long nanos) {
+            return fromNanos <= untilNanos - nanos;
+        }
+    }
 
     private static final class Record {
         final List<Period> past = new ArrayList<>();
@@ -55,7 +67,7 @@ final class Presence implements Triggers.Observer {
             Record record = records.get(node);
             List<NodeFault> faults = network.conditions().faultsAt(node);
             long clockErrorNanos = network.clockNanos(node) - now;
-            boolean isFree = network.isAwake(node) && faults.stream().allMatch(Presence::onlySetsClock);
+            boolean isFree = network.isAwake(node) && faults.stream().allMatch(Presence::isHarmless);
             delay(record, record.lingerNanos);
             if (!isFree || clockErrorNanos != record.clockErrorNanos) {
                 interrupt(record);
@@ -68,8 +80,8 @@ final class Presence implements Triggers.Observer {
         }
     }
 
-    private static boolean onlySetsClock(NodeFault fault) {
-        return fault instanceof Fault.Clock && fault.clockDrift() == 0;
+    private static boolean isHarmless(NodeFault fault) {
+        return fault instanceof Fault.Duplicate || (fault instanceof Fault.Clock && fault.clockDrift() == 0);
     }
 
     @Override
@@ -111,7 +123,7 @@ final class Presence implements Triggers.Observer {
 
     private void interrupt(Record record) {
         if (record.sinceNanos < network.kernel().now()) {
-            record.past.add(new Period(record.sinceNanos, network.kernel().now()));
+            record.past.add(new Period(record.sinceNanos, network.kernel().now(), record.clockErrorNanos));
         }
         record.sinceNanos = NEVER;
     }
@@ -120,13 +132,28 @@ final class Presence implements Triggers.Observer {
         return nanos + Math.min(more, NEVER - nanos);
     }
 
-    /** Whether a node has run unhindered for so long at a stretch, between two times that are not in the future. */
+    /** Whether a node has run unhindered for so long at a stretch, between two times. */
     boolean hasRun(int node, long nanos, long fromNanos, long untilNanos) {
+        return periods(node)
+                .anyMatch(period -> period.within(fromNanos, untilNanos).lasts(nanos));
+    }
+
+    /** The last period of at least a length, since a time, in which a node and another have both run unhindered. */
+    Optional<Period> lastTogether(int node, int other, long nanos, long sinceNanos) {
+        List<Period> others =
+                periods(other).filter(period -> period.untilNanos > sinceNanos).toList();
+        return periods(node)
+                .filter(period -> period.untilNanos > sinceNanos)
+                .flatMap(own ->
+                        others.stream().map(its -> own.within(Math.max(sinceNanos, its.fromNanos), its.untilNanos)))
+                .filter(period -> period.lasts(nanos))
+                .reduce((earlier, later) -> later);
+    }
+
+    private Stream<Period> periods(int node) {
         Record record = records.get(node);
-        return untilNanos - Math.max(fromNanos, record.sinceNanos) >= nanos
-                || record.past.stream()
-                        .anyMatch(period ->
-                                Math.min(untilNanos, period.untilNanos) - Math.max(fromNanos, period.fromNanos)
-                                        >= nanos);
+        return Stream.concat(
+                record.past.stream(),
+                Stream.of(new Period(record.sinceNanos, network.kernel().now(), record.clockErrorNanos)));
     }
 }

@@ -51,6 +51,8 @@ class PresenceTest {
         Fault placeholder = new Fault.Slow(0, 8 * MINUTE, new NodeSelector.Ids(List.of()), MINUTE);
 
         assertEquals(List.of("xxxxxxxx", "xxxxxxxx", "xxxxxxxx"), minutes(placeholder));
+        assertEquals(
+                List.of("xxxxxxxx", "xxxxxxxx", "xxxxxxxx"), minutes(new Fault.Duplicate(0, 8 * MINUTE, FIRST, 0.5)));
     }
 
     @Test
