@@ -182,6 +182,23 @@ class ClubAttackersIT {
     }
 
     @Test
+    void ownersAgreeOnOneOfTheTwoHandoversOfATwoHeadedSteward() {
+        RunOutcome run = Runs.run(Runs.scenario("""
+        schema_version: 3
+        name: two-handovers
+        seed: 1267526032
+        replications: 1
+        network: {preset: omerta, nodes: 7}
+        workload:
+          type: club
+          handover: 0.1
+          faulty: [{nodes: [node_3], behaviour: two-headed-consumer, after: 3 d}]
+        """));
+
+        assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
+    }
+
+    @Test
     void minimisingMakesNoFaultLastForEver() {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("hunts", "club-attackers.yaml"),

@@ -10,6 +10,7 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.world.Schism;
 import io.omerta.sim.network.world.World;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
@@ -17,6 +18,7 @@ import io.omerta.sim.stats.Observation;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -87,6 +89,15 @@ final class ClubOwners {
                             .findFirst()
                             .ifPresent(inviter -> follow(node, inviter)));
         }
+        IntStream present = club.plan
+                .members()
+                .filter(node -> club.isHonest(node)
+                        && hasNewestInvite(node)
+                        && !steward.isUnwanted(node)
+                        && club.ledger(node).isPresent()
+                        && !club.plan.hasBeenAway(node, ClubPlan.Kind.LEAVES, 0, minute));
+        Schism.among(present, node -> ledger(node).history().offices().handovers())
+                .ifPresent(this::settle);
         if (manner != Manner.NEVER && minute < club.plan.settledMinute() && minute >= nextListMinute) {
             running()
                     .filter(node -> hasNewestInvite(node)
@@ -94,6 +105,21 @@ final class ClubOwners {
                             && wantsAnotherSteward(node, minute))
                     .findFirst()
                     .ifPresent(node -> appointItself(node, minute));
+        }
+    }
+
+    /** A steward has handed over twice, as an attacker or after a restore. Appointments have their own invites. */
+    private void settle(Schism schism) {
+        Term last = schism.chosen().getLast();
+        for (int node : schism.strays()) {
+            if (last.key() == null
+                    && club.isRunning(node)
+                    && !Objects.equals(last.id(), club.keys.choice(node).term())) {
+                meets(node).filter(schism.inviters()::contains).findFirst().ifPresent(inviter -> {
+                    follow(node, inviter);
+                    steward.noteInOffice(last);
+                });
+            }
         }
     }
 

@@ -75,6 +75,13 @@ final class ClubSteward {
         }
     }
 
+    /** The members have agreed on one of several handovers. */
+    void noteInOffice(Term handover) {
+        if (inOffice() != club.node(handover.steward())) {
+            note(ClubPlan.Kind.BECOMES_STEWARD, club.node(handover.steward()), club.node(handover.signer()));
+        }
+    }
+
     private Office office(int node) {
         return club.ledger(node).orElseThrow().office();
     }

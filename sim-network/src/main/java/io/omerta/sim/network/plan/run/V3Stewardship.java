@@ -13,17 +13,15 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
+import io.omerta.sim.network.world.Schism;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -213,33 +211,12 @@ final class V3Stewardship {
         }
     }
 
-    /**
-     * Members that follow different stewards take an invite from the largest group, as status says. None goes back behind a change.
-     * Their owners look again each day, since a term can arrive at any time.
-     */
+    /** Owners look each day, since a term can arrive at any time. */
     void agreeOnSteward() {
         arena.after(MoneyTerms.DAY, "owners agree", this::agreeOnSteward);
-        Map<List<Term>, List<Integer>> groups = arena.staying()
-                .boxed()
-                .collect(Collectors.groupingBy(
-                        node -> arena.history(node).offices().handovers(), LinkedHashMap::new, Collectors.toList()));
-        List<Term> chosen = groups.keySet().stream()
-                .filter(changes -> groups.keySet().stream().noneMatch(other -> leadsTo(changes, other)))
-                .max(Comparator.comparingInt(
-                        changes -> requireNonNull(groups.get(changes)).size()))
-                .orElse(List.of());
-        groups.forEach((changes, nodes) -> {
-            // A node has to follow a handover by itself. Only an appointment has a key.
-            if (!changes.equals(chosen)
-                    && (!leadsTo(changes, chosen) || chosen.get(changes.size()).key() != null)) {
-                nodes.forEach(node ->
-                        takeInvite(node, requireNonNull(groups.get(chosen)).getFirst()));
-            }
-        });
-    }
-
-    private static boolean leadsTo(List<Term> first, List<Term> all) {
-        return first.size() < all.size() && all.subList(0, first.size()).equals(first);
+        Schism.among(arena.staying(), node -> arena.history(node).offices().handovers())
+                .ifPresent(schism -> schism.strays()
+                        .forEach(node -> takeInvite(node, schism.inviters().getFirst())));
     }
 
     private void takeInvite(int node, int inviter) {
