@@ -4,8 +4,10 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.study.Panel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The spread of delays between regions, as boxes of the pooled delays of all replications. */
@@ -15,9 +17,25 @@ record RegionDelayPanel(String id, List<String> regionNames, DelayDistribution.@
 
     @Override
     public Chart chart(List<Panel> all, double level) {
-        List<RegionDelayPanel> panels = Panel.cast(all, RegionDelayPanel.class);
         List<String> names = new ArrayList<>();
         List<double[]> boxes = new ArrayList<>();
+        // A swarm may draw networks with other regions.
+        Panel.cast(all, RegionDelayPanel.class).stream()
+                .collect(Collectors.groupingBy(RegionDelayPanel::regionNames, LinkedHashMap::new, Collectors.toList()))
+                .forEach((regions, panels) -> addBoxes(regions, panels, names, boxes));
+        return new Chart.Boxes(
+                id,
+                "Delay by pair of regions",
+                "From sending to arrival, all kinds of messages, pooled over replications. Box: quartiles and median;"
+                        + " whiskers: 1st and 99th percentile.",
+                "from → to",
+                Chart.Axis.logarithmic("delay", "ms"),
+                names,
+                boxes.toArray(double[][]::new));
+    }
+
+    private static void addBoxes(
+            List<String> regionNames, List<RegionDelayPanel> panels, List<String> names, List<double[]> boxes) {
         for (int from = 0; from < regionNames.size(); from++) {
             for (int to = 0; to < regionNames.size(); to++) {
                 DelayDistribution pooled = new DelayDistribution();
@@ -37,15 +55,6 @@ record RegionDelayPanel(String id, List<String> regionNames, DelayDistribution.@
                 }
             }
         }
-        return new Chart.Boxes(
-                id,
-                "Delay by pair of regions",
-                "From sending to arrival, all kinds of messages, pooled over replications. Box: quartiles and median;"
-                        + " whiskers: 1st and 99th percentile.",
-                "from → to",
-                Chart.Axis.logarithmic("delay", "ms"),
-                names,
-                boxes.toArray(double[][]::new));
     }
 
     @Override
