@@ -32,6 +32,8 @@ class Replication:
         self.operation_ids: Iterator[int] = itertools.count(1)
         self.acting: Node | None = None
         self.event: dict[str, Any] = {}
+        self.horizon_ns = 0
+        """From this time on, the effects so far may have changed the events of the present batch."""
 
 
 class Timer:
@@ -167,14 +169,16 @@ class Node:
         """Calls `callback(*arguments)` later. Any number of timers may run; a crash cancels them."""
         timer = next(self._sim.timer_ids)
         name = encode_name(getattr(getattr(callback, "func", callback), "__name__", "wake"))  # also of a partial
-        self._sim_act(f'{{"do":"wake","after":{round(seconds * 1e9)},"id":{timer},"name":{name}}}')
+        nanoseconds = round(seconds * 1e9)
+        self._sim_act(f'{{"do":"wake","after":{nanoseconds},"id":{timer},"name":{name}}}')
+        self._sim.horizon_ns = min(self._sim.horizon_ns, self._sim_event["now"] + nanoseconds)
         self._sim_timers[timer] = (callback, arguments)
         return Timer(self, timer)
 
     def busy(self, seconds: float) -> None:
         """Charges processing time: later messages, timers, samples and states, and the node's next events, wait."""
         nanoseconds = round(seconds * 1e9)
-        self._sim_act(f'{{"do":"busy","for":{nanoseconds}}}')
+        self._sim_wait(f'{{"do":"busy","for":{nanoseconds}}}')
         self.now_ns += nanoseconds
 
     def state(self, name: str, detail: object = "") -> None:
@@ -199,7 +203,7 @@ class Node:
 
     def _sim_flush(self, callback: Callable[..., object], arguments: tuple[Any, ...]) -> None:
         flush = next(self._sim.timer_ids)
-        self._sim_act(f'{{"do":"flush","id":{flush}}}')
+        self._sim_wait(f'{{"do":"flush","id":{flush}}}')
         self._sim_timers[flush] = (callback, arguments)
 
     def reply(self, request: Mapping[str, Any], value: Any = None) -> None:
@@ -221,6 +225,11 @@ class Node:
     def result(self, id: int, value: Any = None, *, outcome: Literal["ok", "failed", "unknown"] = "ok") -> None:
         """Records how an operation ended. Without a result, its outcome is unknown."""
         self._sim_act(encode({"do": "result", "id": id, "outcome": outcome, "value": value}))
+
+    def _sim_wait(self, effect: str) -> None:
+        """For an effect that takes time, and so ends a batch."""
+        self._sim_act(effect)
+        self._sim.horizon_ns = 0
 
     def _sim_act(self, effect: str) -> None:
         if self._sim.acting is not self:

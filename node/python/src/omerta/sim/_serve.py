@@ -68,10 +68,11 @@ def listens(node_class: type[Node]) -> bool | None:
 
 
 class Host:
-    """Holds the nodes, and turns each event into a line of effects."""
+    """Holds the nodes, and turns each event into an array of effects."""
 
-    def __init__(self, node_class: type[Node]) -> None:
+    def __init__(self, node_class: type[Node], batches: bool = True) -> None:
         self.node_class = node_class
+        self.batches = batches
         self.listens = listens(node_class)
         self.replication = Replication()
         self.settings = Settings({})
@@ -80,27 +81,44 @@ class Host:
 
     def answer(self, event: dict[str, Any]) -> str:
         kind = event["event"]
-        self.replication.event = event
+        if kind == "batch":
+            return f"[{self.steps(event['events'])}]"
         if kind in STEPS:
-            node = self.replication.acting = self.nodes[event["node"]]
-            node._sim_event, node.now_ns = event, event["now"]
+            return self.steps([event])
+        self.replication.event = event
+        {"reset": self.reset, "start": self.start, "crash": self.crash, "end": self.end}[kind](event)
+        effects = self.replication.effects
+        answer = f"[{','.join(effects)}]"
+        effects.clear()
+        return answer
+
+    def steps(self, events: list[dict[str, Any]]) -> str:
+        """Answers events up to the first that an earlier answer may have delayed, overtaken or cancelled."""
+        replication, nodes, effects = self.replication, self.nodes, self.replication.effects
+        replication.horizon_ns = events[-1]["now"] + 1
+        answers: list[str] = []
+        for event in events:
+            kind, node, now = event["event"], nodes[event["node"]], event["now"]
+            if now >= replication.horizon_ns:
+                break
+            if "id" in event and event["id"] not in node._sim_timers:
+                if answers:
+                    break
+                sys.exit(f"node {node.id} has no timer {event['id']}; if the model has changed, save its events again")
+            replication.acting, node.now_ns = node, now
+            replication.event = node._sim_event = event
             if kind == "message":
                 result: object = node.receive(event["from"], event["type"], event["body"])
             elif kind == "disconnect":
                 result = node.disconnected(event["peer"], event["reason"])
-            elif event["id"] in node._sim_timers:
+            else:
                 callback, arguments = node._sim_timers.pop(event["id"])
                 result = callback(*arguments)
-            else:
-                sys.exit(f"node {node.id} has no timer {event['id']}; if the model has changed, save its events again")
             if result is not None:
                 require_finished(result)
-        else:
-            {"reset": self.reset, "start": self.start, "crash": self.crash, "end": self.end}[kind](event)
-        effects = self.replication.effects
-        line = f"[{','.join(effects)}]\n"
-        effects.clear()
-        return line
+            answers.append(",".join(effects))
+            effects.clear()
+        return f"[{'],['.join(answers)}]"
 
     def reset(self, event: dict[str, Any]) -> None:
         if event["version"] != VERSION:
@@ -113,7 +131,8 @@ class Host:
         self.warned.clear()
         self.nodes.extend(self.create(id, random.Random(f"{seed} {id}"), Disk()) for id in range(event["nodes"]))
         cls = self.node_class
-        uses = ["storage", "clocks", *(["disconnect"] if self.listens else [])]
+        wanted = {"storage": True, "clocks": True, "disconnect": self.listens, "batches": self.batches}
+        uses = [part for part, is_wanted in wanted.items() if is_wanted]
         self.emit(do="declare", messages=list(cls.messages), metrics=cls.metrics, checks=cls.checks, uses=uses)
 
     def create(self, id: int, stream: random.Random, disk: MutableMapping[Any, Any]) -> Node:
@@ -122,7 +141,7 @@ class Host:
         node._sim_id, node.random, node.disk, node._sim_up = id, stream, disk, True
         node._sim_nodes, node.settings = self.nodes, self.settings
         node._sim, node._sim_timers, node._sim_event = self.replication, {}, {"now": 0}
-        node._sim_storage, node._sim_liar = Storage(node._sim_act, node._sim_flush), False
+        node._sim_storage, node._sim_liar = Storage(node._sim_act, node._sim_wait, node._sim_flush), False
         return node
 
     def start(self, event: dict[str, Any]) -> None:
@@ -202,13 +221,13 @@ def debug(host: Host, path: str) -> None:
                     print(f"violated {effect['id']}: {effect['detail']}", file=sys.stderr)
 
 
-def serve(node_class: type[Node]) -> None:
+def serve(node_class: type[Node], *, batches: bool = True) -> None:
     """Answers Omerta's events until it closes standard input, or those in the file `OMERTA_EVENTS`.
 
-    From here on, `print` goes to standard error.
+    From here on, `print` goes to standard error. With `batches`, events come several at a time, with the same results.
     """
     sys.set_int_max_str_digits(0)
-    host = Host(node_class)
+    host = Host(node_class, batches)
     if INPUTS is None and "OMERTA_EVENTS" in os.environ:
         return debug(host, os.environ["OMERTA_EVENTS"])
     if sys.stdin.isatty():
@@ -228,5 +247,5 @@ def serve(node_class: type[Node]) -> None:
         for line in events.buffer:
             effects = answer(decode(line.decode())[0])
             errors.flush()  # a line without an end belongs to this step too
-            answers.write(effects.encode())
+            answers.write(f"{effects}\n".encode())
             answers.flush()

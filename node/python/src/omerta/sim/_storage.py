@@ -36,9 +36,13 @@ class Storage:
     """
 
     def __init__(
-        self, act: Callable[[str], None], await_flush: Callable[[Callable[..., object], tuple[Any, ...]], None]
+        self,
+        act: Callable[[str], None],
+        wait: Callable[[str], None],
+        await_flush: Callable[[Callable[..., object], tuple[Any, ...]], None],
     ) -> None:
         self._act = act
+        self._wait = wait
         self._await_flush = await_flush
         self._values: dict[str, str | Damage] = {}
         self._logs: dict[str, list[str | Damage]] = {}
@@ -72,7 +76,7 @@ class Storage:
 
     def sync(self) -> None:
         """A flush that blocks: later effects and the node's next events wait for it, as after `busy`."""
-        self._act('{"do":"sync"}')
+        self._wait('{"do":"sync"}')
 
     def read(self, key: str, default: Any = None) -> Any:
         """A copy of the value."""

@@ -25,7 +25,8 @@ record Declaration(
     static final String STORAGE = "storage";
     static final String CLOCKS = "clocks";
     static final String DISCONNECT = "disconnect";
-    private static final List<String> USES = List.of(STORAGE, CLOCKS, DISCONNECT);
+    static final String BATCHES = "batches";
+    private static final List<String> USES = List.of(STORAGE, CLOCKS, DISCONNECT, BATCHES);
 
     static final Declaration EMPTY = of(List.of());
     private static final int NAMES_MAX = 1_000;

@@ -13,7 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class Dialogue implements AutoCloseable {
     private static final int VERSION = 1;
 
+    /** Provides a copy of the program. */
+    @FunctionalInterface
+    interface Responders {
+        /** @param mustBeNew whether it may not have served another replication */
+        Responder open(boolean mustBeNew);
+    }
+
     private final ProgramSpec spec;
+    private final Responders responders;
     private final Supervision supervision;
     private final Responder process;
     private final Consumer<byte[]> events;
@@ -23,17 +31,18 @@ final class Dialogue implements AutoCloseable {
     private long compared;
     private String difference = "";
 
-    Dialogue(ProgramSpec spec, Supervision supervision) {
+    Dialogue(ProgramSpec spec, Supervision supervision, Responders responders) {
         this.spec = spec;
+        this.responders = responders;
         this.supervision = supervision;
-        this.process = spec.responder(false);
+        this.process = responders.open(false);
         this.events = spec.dialect() == null ? supervision.events() : line -> {};
         process.copyInputTo(supervision.events());
     }
 
     /** Only asks a program for its declaration. */
     static Declaration declaration(ProgramSpec spec, int nodes) {
-        try (Dialogue dialogue = new Dialogue(spec, Supervision.NONE)) {
+        try (Dialogue dialogue = new Dialogue(spec, Supervision.NONE, spec::responder)) {
             dialogue.isProbe = true;
             return dialogue.reset(1, nodes);
         }
@@ -54,8 +63,8 @@ final class Dialogue implements AutoCloseable {
             Declaration declaration = Declaration.of(Effect.parse(answer));
             process.requireOneLine();
             if (supervision.comparedEvents() > 0) {
-                second = spec.responder(true);
-                second.ask(event);
+                second = responders.open(true);
+                second.reset(event, false, false);
             }
             return declaration;
         } catch (NoAnswer failure) {

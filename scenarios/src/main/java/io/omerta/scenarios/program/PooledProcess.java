@@ -48,9 +48,18 @@ final class PooledProcess implements Responder {
 
     @Override
     public String describe(Exception failure, byte[] event) {
+        return describe(failure, event, process.line());
+    }
+
+    /** @param answer the start of that to the event */
+    String describe(Exception failure, byte[] event, String answer) {
         return failure.getMessage() + "\n  event: " + Excerpt.of(event, 0)
-                + (failure instanceof NoAnswer && process.line().isEmpty() ? "" : "\n  line:  " + process.line())
+                + (failure instanceof NoAnswer && answer.isEmpty() ? "" : "\n  line:  " + answer)
                 + "\n  " + process.errors.describe();
+    }
+
+    boolean isTimedOut() {
+        return process.isTimedOut();
     }
 
     @Override

@@ -16,12 +16,14 @@ final class ProgramClocks {
         this.isAsked = isAsked;
     }
 
-    void append(StringBuilder event, int node) {
-        long wall = network.clockNanos(node);
+    /** @param timeNanos now, or later for a node that keeps true time until then */
+    void append(StringBuilder event, int node, long timeNanos) {
+        long aheadNanos = timeNanos - network.kernel().now();
+        long wall = aheadNanos == 0 ? network.clockNanos(node) : timeNanos;
         event.append(",\"now\":").append(isAsked ? wall : Math.max(0, wall));
         if (isAsked) {
-            appendUnlike(wall, event, ",\"monotonic\":", network.monotonicNanos(node));
-            appendUnlike(wall, event, ",\"true_time\":", network.kernel().now());
+            appendUnlike(wall, event, ",\"monotonic\":", network.monotonicNanos(node) + aheadNanos);
+            appendUnlike(wall, event, ",\"true_time\":", timeNanos);
         } else if (wall < 0 && stopped.isEmpty()) {
             stopped = network.population().id(node);
         }

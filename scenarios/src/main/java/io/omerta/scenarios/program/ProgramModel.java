@@ -20,9 +20,7 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationModel;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,16 +45,17 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     private static final int NO_NODE = -1;
     private static final int WARNINGS_MAX = 20;
-    private static final byte[] NO_BODY = {};
 
     private final ProgramSpec spec;
     private final Declaration declaration;
     private final WorkloadContext context;
-    private final Network network;
+    final Network network;
     private final ProgramTimers timers;
     private final AfterWork work;
     private final ProgramStorage storage;
     private final ProgramClocks clocks;
+    private final EventLines lines;
+    final Forecast forecast;
     private final ProgramLog log;
     private final Backlog backlog;
     private final Liars liars;
@@ -65,7 +65,6 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     private final Map<String, Samples> metrics = new LinkedHashMap<>();
     private final Map<String, Invariant> invariants = new LinkedHashMap<>();
     private final Set<Notice> warnings = new LinkedHashSet<>();
-    private final StringBuilder event = new StringBuilder();
     private @Nullable Dialogue dialogue;
     private String failure = "";
 
@@ -75,9 +74,10 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         this.context = context;
         this.network = context.network();
         this.work = new AfterWork(network);
-        this.timers = new ProgramTimers(network, (node, id) -> onEvent("wake", node, id));
+        this.timers = new ProgramTimers(network, this::onWake);
         this.storage = new ProgramStorage(network.disks());
         this.clocks = new ProgramClocks(network, declaration.uses().contains(Declaration.CLOCKS));
+        this.lines = new EventLines(clocks);
         this.log = new ProgramLog(network);
         this.backlog = new Backlog(network);
         this.liars = new Liars(network, context.streams(), spec.lies(), JsonAlteration::of, this::transmit);
@@ -88,6 +88,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         }
         types.forEach(type -> messageKinds.put(type, declareMessage(type)));
         this.history = new ProgramHistory(spec.history(), spec.dialect(), context, this::sendRequest);
+        this.forecast = new Forecast(network, lines, timers, history.hosted());
         declaration.metrics().forEach((name, unit) -> metrics.put(name, new Samples(name, unit)));
         declaration.checks().forEach((id, statement) -> invariants.put(id, new Invariant(network, id, statement)));
         network.addLifecycle(this);
@@ -97,11 +98,11 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     }
 
     private int declareMessage(String type) {
-        String fields = ",\"type\":" + quoted(type) + ",\"body\":";
+        int kind = lines.declare(type);
         return network.messageKind(
                 type,
                 backlog.counting((to, from, hash, bytes, body) ->
-                        onMessage(to, from, fields, (Body) Objects.requireNonNull(body))));
+                        onMessage(kind, to, from, (Body) Objects.requireNonNull(body))));
     }
 
     private int messageKind(String type) {
@@ -110,9 +111,23 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 : messageKinds.computeIfAbsent(type, this::declareMessage);
     }
 
-    /** Holds a process from {@code reset} to {@code end}, while {@code simulation} starts this model and executes its events. */
-    public void host(Supervision supervision, Runnable simulation) {
-        try (Dialogue opened = new Dialogue(spec, supervision)) {
+    /**
+     * Holds a process from {@code reset} to {@code end}, while {@code simulation} starts this model and executes its events.
+     *
+     * @param copies for a {@linkplain Batching batch that has to be undone}
+     */
+    public void host(Supervision supervision, Runnable simulation, Supplier<ProgramCopy> copies) {
+        Batching.Repetition repetition = program -> copies.get().reaches(this, program);
+        host(
+                supervision,
+                simulation,
+                declaration.uses().contains(Declaration.BATCHES)
+                        ? mustBeNew -> new Batching(() -> spec.process(mustBeNew), forecast, repetition)
+                        : spec::responder);
+    }
+
+    void host(Supervision supervision, Runnable simulation, Dialogue.Responders responders) {
+        try (Dialogue opened = new Dialogue(spec, supervision, responders)) {
             dialogue = opened;
             log.follow(supervision, spec.dialect() == null); // other tools keep the log off the console, so it is long
             long seed = context.streams().stream("program").nextLong() >>> 11; // exact as a double
@@ -124,9 +139,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             requireKnownLies();
             history.requireOwnIds(declaration);
             Backlog.sharing(simulation);
-            event.setLength(0);
-            event.append("{\"event\":\"end\",\"now\":").append(network.kernel().now());
-            step(NO_NODE, NO_BODY);
+            step(NO_NODE, lines.end(now()));
         }
     }
 
@@ -150,7 +163,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public void onRestart(int node) {
-        begin("start", node)
+        StringBuilder event = lines.begin("start", node, now())
                 .append(",\"name\":")
                 .append(quoted(network.population().id(node)))
                 .append(liars.isLiar(node) ? ",\"liar\":true" : "")
@@ -165,47 +178,47 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                     .mapToObj(Integer::toString)
                     .collect(Collectors.joining(",", ",\"neighbours\":[", "]")));
         }
-        step(node, NO_BODY);
+        step(node, lines.complete());
     }
 
     @Override
     public void onCrash(int node, boolean durableStateLost) {
         timers.forget(node);
-        begin("crash", node).append(",\"disk_lost\":").append(durableStateLost).append(storage.field(node));
-        step(node, NO_BODY);
+        lines.begin("crash", node, now())
+                .append(",\"disk_lost\":")
+                .append(durableStateLost)
+                .append(storage.field(node));
+        step(node, lines.complete());
     }
 
-    private void onMessage(int to, int from, String fields, Body body) {
+    private void onMessage(int kind, int to, int from, Body body) {
         if (to >= history.hosted()) {
             history.onReply(to, from, body);
             return;
         }
-        begin("message", to).append(",\"from\":").append(from).append(fields);
-        step(to, body.json);
+        receive(to, lines.message(now(), kind, to, from, body));
     }
 
     private void onDisconnect(int node, int peer, DisconnectHandler.Reason reason) {
-        begin("disconnect", node)
+        lines.begin("disconnect", node, now())
                 .append(",\"peer\":")
                 .append(peer)
                 .append(",\"reason\":")
                 .append(quoted(reason.name().toLowerCase(Locale.ROOT)));
-        step(node, NO_BODY);
+        step(node, lines.complete());
     }
 
-    private void onEvent(String name, int node, long id) {
-        begin(name, node);
-        if (id != ProgramTimers.NO_ID) {
-            event.append(",\"id\":").append(id);
-        }
-        step(node, NO_BODY);
+    private void onWake(int node, long id) {
+        receive(node, lines.numbered("wake", node, now(), id));
     }
 
-    private StringBuilder begin(String name, int node) {
-        event.setLength(0);
-        event.append("{\"event\":\"").append(name).append("\",\"node\":").append(node);
-        clocks.append(event, node);
-        return event;
+    private void receive(int node, byte[] line) {
+        forecast.follow(node, line);
+        step(node, line);
+    }
+
+    private long now() {
+        return network.kernel().now();
     }
 
     /** Text as a JSON string. */
@@ -213,17 +226,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
     }
 
-    /** Completes the event with a body, sends it and applies the answer. */
-    private void step(int node, byte[] body) {
+    /** Sends an event and applies the answer. */
+    private void step(int node, byte[] line) {
         if (!failure.isEmpty() || node >= history.hosted()) {
             return;
         }
         work.advance(node);
-        byte[] head = event.toString().getBytes(StandardCharsets.UTF_8);
-        byte[] line = Arrays.copyOf(head, head.length + body.length + 2);
-        System.arraycopy(body, 0, line, head.length, body.length);
-        line[line.length - 2] = '}';
-        line[line.length - 1] = '\n';
         Dialogue program = Objects.requireNonNull(dialogue, "a program runs only within host()");
         if (program.isSettingUp()) {
             history.extendSetup();
@@ -258,7 +266,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             case WRITE, APPEND, TRUNCATE, DELETE -> storage.change(storing(node, effect), effect);
             case FLUSH -> {
                 long id = ProgramTimers.id(effect);
-                network.disks().flush(storing(node, effect), () -> onEvent("flushed", node, id));
+                network.disks()
+                        .flush(storing(node, effect), () -> step(node, lines.numbered("flushed", node, now(), id)));
             }
             case SYNC -> work.sync(storing(node, effect));
             case STATE -> {

@@ -150,9 +150,12 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
 
     /** @param mustBeNew whether it may not have served another replication */
     Responder responder(boolean mustBeNew) {
-        return dialect == null
-                ? new PooledProcess(launch(), command.timeoutNanos(), mustBeNew)
-                : dialect.open(launch(), command.timeoutNanos());
+        return dialect == null ? process(mustBeNew) : dialect.open(launch(), command.timeoutNanos());
+    }
+
+    /** The same for a program without a dialect. */
+    PooledProcess process(boolean mustBeNew) {
+        return new PooledProcess(launch(), command.timeoutNanos(), mustBeNew);
     }
 
     @Nullable

@@ -38,12 +38,21 @@ final class ProgramTimers {
                 .limit(network.nodes())
                 .toList();
         this.kind = network.timerKindWithBody("wake", (node, id, started) -> {
-            Running running = byNode.get(node).get(id);
-            if (running != null && started instanceof Started own && own.serial() == running.serial()) {
+            if (isRunning(node, id, started)) {
                 byNode.get(node).remove(id);
                 onExpiry.onTimer(node, id);
             }
         });
+    }
+
+    /** Whether the program will be told of a timer of the network, unless it stops that first. */
+    boolean wakes(int timerKind, int node, long id, @Nullable Object started) {
+        return timerKind == kind && isRunning(node, id, started);
+    }
+
+    private boolean isRunning(int node, long id, @Nullable Object started) {
+        Running running = byNode.get(node).get(id);
+        return running != null && started instanceof Started own && own.serial() == running.serial();
     }
 
     void start(int node, Effect wake) {

@@ -102,6 +102,21 @@ public interface EventKernel {
         void visit(long handle, long timeNanos, int source, int target, long a, long b, long c, @Nullable Object body);
     }
 
+    /**
+     * From within an event: shows those that this run will execute next unless something is scheduled or cancelled, in their order. A
+     * kernel may show fewer than the visitor asks for. Scheduling meanwhile is not allowed.
+     */
+    @API(status = API.Status.INTERNAL)
+    default void preview(NextEventVisitor visitor) {}
+
+    /** Sees one of the next events. */
+    @API(status = API.Status.INTERNAL)
+    @FunctionalInterface
+    interface NextEventVisitor {
+        /** @return whether to show another */
+        boolean visit(long timeNanos, int type, int target, long a, long b, @Nullable Object body);
+    }
+
     /** Time of the next event, or {@link Long#MAX_VALUE} if there is none. */
     long nextTimeNanos();
 

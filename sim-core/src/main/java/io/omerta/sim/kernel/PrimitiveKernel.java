@@ -21,7 +21,11 @@ public final class PrimitiveKernel implements EventKernel {
     private long[] counters = new long[64];
     private final int controlType;
 
+    /** The entries that {@link #preview} has taken out of the queue. */
+    private long[] previewed = new long[16];
+
     private long now;
+    private long untilNanos;
     private long executed;
     private int cancelledInQueue;
     private boolean running;
@@ -194,6 +198,35 @@ public final class PrimitiveKernel implements EventKernel {
     }
 
     @Override
+    public void preview(NextEventVisitor visitor) {
+        int count = 0;
+        visiting = true;
+        try {
+            while (running && !stopped && queue.firstTime() <= untilNanos && show(queue.firstEntry(), visitor)) {
+                previewed = count == previewed.length ? Arrays.copyOf(previewed, 2 * count) : previewed;
+                previewed[count++] = queue.removeFirst();
+            }
+        } finally {
+            visiting = false;
+            for (int i = 0; i < count; i++) {
+                queue.insert(cells.time(EventQueue.slot(previewed[i])), previewed[i]);
+            }
+        }
+    }
+
+    private boolean show(long entry, NextEventVisitor visitor) {
+        int slot = EventQueue.slot(entry);
+        return cells.isCancelled(slot)
+                || visitor.visit(
+                        cells.time(slot),
+                        cells.type(slot),
+                        cells.target(slot),
+                        cells.a(slot),
+                        cells.b(slot),
+                        cells.body(slot));
+    }
+
+    @Override
     public long nextTimeNanos() {
         dropCancelledInFront();
         return queue.firstTime();
@@ -230,6 +263,7 @@ public final class PrimitiveKernel implements EventKernel {
         }
         running = true;
         stopped = false;
+        untilNanos = timeNanos;
         try {
             drain(timeNanos);
         } finally {

@@ -2,6 +2,7 @@ package io.omerta.scenarios.run.model;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.program.ProgramCopy;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.program.Supervision;
@@ -9,6 +10,7 @@ import io.omerta.scenarios.trader.SteeredGroups;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.KernelReplication;
 import io.omerta.sim.kernel.KernelSimulator;
+import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Records;
@@ -34,6 +36,8 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
     private static final long LATEST_END_NANOS = EventKernel.MAX_TIME_NANOS - 1;
 
     private final transient Scenario scenario;
+    private final long seed;
+    private final transient AgentServices agents;
     private final transient EventKernel kernel;
     private final transient SteeredGroups steered = new SteeredGroups();
     private final transient ReplicationModel model;
@@ -52,6 +56,8 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
         }
         RandomStreams streams = new RandomStreams(seed);
         this.scenario = scenario;
+        this.seed = seed;
+        this.agents = agents;
         this.kernel = kernel;
         this.model = scenario.subject() instanceof Subject.Economy economy
                 ? steered.model(economy, kernel, streams, agents.conversations())
@@ -79,7 +85,7 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
     /** The same, saying how to watch the workload or traders if they are programs. */
     public void run(Supervision supervision) {
         if (model instanceof MeshModel mesh && mesh.workload() instanceof ProgramModel program) {
-            program.host(supervision, this::simulate);
+            program.host(supervision, this::simulate, this::copyOfProgram);
         } else if (model instanceof MeshModel mesh) {
             mesh.host(supervision, this::simulate);
         } else {
@@ -88,6 +94,11 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
                 simulate();
             }
         }
+    }
+
+    private ProgramCopy copyOfProgram() {
+        ScenarioModel copy = new ScenarioModel(scenario, seed, new PrimitiveKernel(scenario.queue()), agents);
+        return new ProgramCopy((ProgramModel) ((MeshModel) copy.model).workload(), copy::simulate);
     }
 
     private void simulate() {

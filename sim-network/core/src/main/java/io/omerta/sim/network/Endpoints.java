@@ -42,6 +42,17 @@ final class Endpoints {
         return kinds[index];
     }
 
+    /** Null for any other type of event. */
+    @Nullable
+    MessageKind deliveredBy(int eventType) {
+        for (MessageKind kind : kinds) {
+            if (kind.delivery == eventType) {
+                return kind;
+            }
+        }
+        return null;
+    }
+
     List<MessageKind> kinds() {
         return List.of(kinds);
     }

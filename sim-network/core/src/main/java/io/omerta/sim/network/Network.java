@@ -36,6 +36,7 @@ public final class Network {
     private final Endpoints endpoints;
     private final Carrier carrier;
     private final LateMessages late;
+    private final Lookahead lookahead;
     private final RandomStreams streams;
     private final MonotonicClocks monotonic;
     private long clockNanosMin = Long.MIN_VALUE;
@@ -68,6 +69,7 @@ public final class Network {
         this.endpoints = new Endpoints(kernel, conditions, states, options.heldLimit());
         this.late = new LateMessages(kernel, conditions.triggers(), endpoints);
         states.addLifecycle(late);
+        this.lookahead = new Lookahead(kernel, conditions, states, endpoints, draws::leastDelayNanos);
         this.carrier = options.contention() == Contention.NONE
                 ? new UnsharedCarrier(kernel, conditions, states, links, draws, endpoints)
                 : new QueuedCarrier(kernel, conditions, states, links, options.queueLimitNanos(), draws, endpoints);
@@ -345,6 +347,17 @@ public final class Network {
     @API(status = API.Status.INTERNAL)
     public void actAs(int node, Runnable action) {
         states.actAs(node, action);
+    }
+
+    /**
+     * From a node's handler of a message or timer, before it acts: shows the {@linkplain Lookahead steps that follow}. The reliable
+     * transport has none that are certain.
+     */
+    @API(status = API.Status.INTERNAL)
+    public void preview(int node, Lookahead.Visitor visitor) {
+        if (packets == null) {
+            lookahead.preview(node, visitor);
+        }
     }
 
     /** How much of the work given to {@link #busy} a node has left; 0 if it is idle. */

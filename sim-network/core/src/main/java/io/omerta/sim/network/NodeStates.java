@@ -63,7 +63,8 @@ final class NodeStates {
     }
 
     /** An event that waits at its node. */
-    private record Held(int type, long a, long b, long c, @Nullable Object body) {}
+    private record Held(
+            int type, long a, long b, long c, @Nullable Object body) {}
 
     NodeStates(EventKernel kernel, Conditions conditions, int nodes, int heldLimit) {
         this.kernel = kernel;
@@ -95,6 +96,20 @@ final class NodeStates {
         return pauses[node] > 0 || clogs[node] > 0;
     }
 
+    /** Whether a message or timer that is due now would neither wait nor be dropped. */
+    boolean takesAtOnce(int node) {
+        return isUp(node) && !holdsMessages(node) && (processors == null || !processors.isOccupied(node));
+    }
+
+    boolean isTimer(int eventType) {
+        return timerTypes.get(eventType);
+    }
+
+    /** @param life the second word of a timer's event */
+    boolean isPresentLife(int node, long life) {
+        return life == incarnation[node] && isUp(node);
+    }
+
     /** Keeps an event until the node can take it; false if too many wait already. */
     boolean hold(int type, int node, long a, long b, long c, @Nullable Object body) {
         Deque<Held> queue = held.computeIfAbsent(node, none -> new ArrayDeque<>());
@@ -117,7 +132,7 @@ final class NodeStates {
         TimerHandler.WithBody late = missed == null ? handler : (node, payload, body) -> missed.onTimer(node, payload);
         int[] type = new int[1];
         type[0] = kernel.eventType(name, (node, source, payload, life, waited, body) -> {
-            if (life != incarnation[node] || !isUp(node)) {
+            if (!isPresentLife(node, life)) {
                 return; // the timer of an earlier life
             }
             if (pauses[node] > 0) {

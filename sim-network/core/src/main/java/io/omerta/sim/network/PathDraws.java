@@ -6,6 +6,7 @@ import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ final class PathDraws {
     private final TreeMap<Long, HeldDelay> heldDelays = new TreeMap<>();
 
     private long holdNanos;
+
+    /** Made when it is first needed, which few runs do. */
+    private @Nullable LeastDelays leastDelays;
 
     private record HeldDelay(long untilNanos, long nanos) {}
 
@@ -85,7 +89,15 @@ final class PathDraws {
         return propagation(from, to, messageStreams.of(from, DELAY));
     }
 
-    /** The same for a duplicate, which must not change the draws of later messages. */
+    /** See {@link LeastDelays}. */
+    long leastDelayNanos(int from) {
+        if (leastDelays == null) {
+            leastDelays = new LeastDelays(population, delays, List.copyOf(overrides.values()));
+        }
+        return leastDelays.nanos(from);
+    }
+
+    /** As {@link #delayNanos} for a duplicate, which must not change the draws of later messages. */
     long copyDelayNanos(int from, int to) {
         return propagation(from, to, faultStreams.of(from, 0));
     }

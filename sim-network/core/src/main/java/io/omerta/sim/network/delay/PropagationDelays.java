@@ -132,6 +132,13 @@ public final class PropagationDelays {
         return minimumNanos;
     }
 
+    /** The same for one pair. */
+    @API(status = API.Status.INTERNAL)
+    public long minimumNanos(int fromRegion, int toRegion) {
+        int pair = fromRegion * regions + toRegion;
+        return routes == null ? nanos(pair, members[pair].law().quantile(0)) : 0;
+    }
+
     /** Mean of the law, in milliseconds; rounding to whole steps is not counted. */
     public double meanMillis(int fromRegion, int toRegion) {
         Member member = member(fromRegion, toRegion);
