@@ -35,7 +35,7 @@ public enum ProviderOrder {
 
         ProviderRecord record(T offer);
 
-        /** Read only for {@link #BY_RISK}. */
+        /** Read only for {@link #BY_RISK}. The caution is {@link Risk.Caution#NONE} for all offers or for none. */
         default Risk risk(T offer) {
             return Risk.NONE;
         }

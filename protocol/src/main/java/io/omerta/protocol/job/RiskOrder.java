@@ -68,12 +68,27 @@ final class RiskOrder<T> {
                 view.isAccelerated(offer));
     }
 
+    /**
+     * Whether an offer comes after a place whatever its risk is, which then need not be read. A surcharge only raises a price. A consumer
+     * is cautious with all offers or with none, so no standing beats any but the unproven one.
+     */
+    private boolean losesByPrice(T offer, Place place) {
+        return place.tier == Tier.PREFERRED
+                && place.standing != Standing.UNPROVEN
+                && ProviderOrder.compareValue(
+                                view.micros(offer), view.isAccelerated(offer), place.micros, place.isAccelerated)
+                        > 0;
+    }
+
     /** As {@link Ranking#first}. */
     int first(IntUnaryOperator random) {
         int first = -1;
         int ties = 0;
         Place best = null;
         for (int i = 0; i < offers.size(); i++) {
+            if (best != null && losesByPrice(offers.get(i), best)) {
+                continue;
+            }
             Place place = place(offers.get(i));
             int order = best == null ? -1 : place.compareTo(best);
             if (order < 0) {

@@ -132,27 +132,29 @@ public final class Complaints {
      * @param hasFailed whether a member's failures as a provider still count for this node
      */
     public void read(long nowSeconds, Predicate<PeerId> hasFailed, Reader reader) {
-        for (ComplaintList list : lists.values()) {
-            List<Complaint> complaints = list.complaints();
-            int counting = 0;
-            boolean accusesSelf = false;
-            for (int i = 0; i < complaints.size(); i++) {
-                if (counts(complaints.get(i), nowSeconds)) {
-                    counting++;
-                    accusesSelf |= complaints.get(i).provider().equals(self);
-                }
+        lists.values().forEach(list -> read(list, nowSeconds, hasFailed, reader));
+    }
+
+    /** Weighs one list that this node holds. A simulation keeps the lists of all its nodes in one place. */
+    public void read(ComplaintList list, long nowSeconds, Predicate<PeerId> hasFailed, Reader reader) {
+        List<Complaint> complaints = list.complaints();
+        int counting = 0;
+        boolean accusesSelf = false;
+        for (int i = 0; i < complaints.size(); i++) {
+            if (counts(complaints.get(i), nowSeconds)) {
+                counting++;
+                accusesSelf |= complaints.get(i).provider().equals(self);
             }
-            PeerId accuser = list.accuser();
-            if (counting == 0 || accuser.equals(self) || !isListed(accuser)) {
-                continue;
-            }
-            int weight = accusesSelf || hasFailed.test(accuser)
-                    ? 0
-                    : Math.min(complaintPermille, accuserPermille / counting);
-            for (int i = 0; i < complaints.size(); i++) {
-                if (counts(complaints.get(i), nowSeconds)) {
-                    reader.read(accuser, complaints.get(i), weight);
-                }
+        }
+        PeerId accuser = list.accuser();
+        if (counting == 0 || accuser.equals(self) || !isListed(accuser)) {
+            return;
+        }
+        int weight =
+                accusesSelf || hasFailed.test(accuser) ? 0 : Math.min(complaintPermille, accuserPermille / counting);
+        for (int i = 0; i < complaints.size(); i++) {
+            if (counts(complaints.get(i), nowSeconds)) {
+                reader.read(accuser, complaints.get(i), weight);
             }
         }
     }

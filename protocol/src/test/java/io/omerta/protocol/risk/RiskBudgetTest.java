@@ -137,6 +137,38 @@ class RiskBudgetTest {
     }
 
     @Test
+    void theFirstOfferIsTheBestOfAllForAnyPricesAndRisks() {
+        for (int round = 0; round < 2_000; round++) {
+            boolean isSpent = random.nextBoolean();
+            List<VmOffer> offers = IntStream.range(0, 1 + random.nextInt(2 * LARGE))
+                    .mapToObj(i -> new VmOffer(
+                            "" + i,
+                            "",
+                            1,
+                            random.nextInt(30),
+                            0,
+                            random.nextInt(8) == 0,
+                            ProviderRecord.NONE,
+                            random.nextInt(8) > 0,
+                            new Risk(
+                                    1_000 * random.nextInt(2),
+                                    random.nextBoolean(),
+                                    1_000 * random.nextInt(5),
+                                    !isSpent
+                                            ? Risk.Caution.NONE
+                                            : random.nextInt(9) == 0 ? Risk.Caution.PROVEN : Risk.Caution.UNPROVEN)))
+                    .toList();
+            Ranking<VmOffer> ranking = ProviderOrder.BY_RISK.rank(offers, VmOffer.VIEW, 1_000 * NOW, 0);
+
+            assertEquals(
+                    0,
+                    ranking.compare(
+                            ranking.all(random::nextInt).getFirst(), offers.get(ranking.first(random::nextInt))),
+                    offers::toString);
+        }
+    }
+
+    @Test
     void aSurchargeNeverOverflows() {
         assertEquals(
                 Long.MAX_VALUE, new Risk(4_000, false, 8_192_000, Risk.Caution.NONE).surchargedMicros(Long.MAX_VALUE));

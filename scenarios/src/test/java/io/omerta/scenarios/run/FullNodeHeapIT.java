@@ -1,24 +1,16 @@
 package io.omerta.scenarios.run;
 
+import static io.omerta.scenarios.run.RetainedHeap.idle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.execute.HeapEstimate;
 import io.omerta.scenarios.run.execute.HeapEstimateTest;
-import io.omerta.scenarios.run.model.ScenarioModel;
-import io.omerta.scenarios.run.model.UnmeasuredMetric;
-import io.omerta.sim.stats.Observation;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,71 +18,22 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The heap that simulated full nodes retain. */
 @Isolated
 class FullNodeHeapIT {
-    private record Cost(double heapBytes, String histogram, Map<String, Double> metrics) {
-        long instances(String type) {
-            Matcher row = Pattern.compile("(\\d+) +\\d+ +io\\.omerta\\S*\\." + Pattern.quote(type) + "\\s")
-                    .matcher(histogram);
-            assertTrue(row.find(), "no instance of " + type);
-            return Long.parseLong(row.group(1));
-        }
-    }
-
-    private static String histogram() throws Exception {
-        return (String) ManagementFactory.getPlatformMBeanServer()
-                .invoke(
-                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                        "gcClassHistogram",
-                        new Object[] {null},
-                        new String[] {String[].class.getName()});
-    }
-
-    private static long liveBytes() {
-        for (int i = 0; i < 4; i++) { // the serial collector compacts fully only every fourth time
-            ManagementFactory.getMemoryMXBean().gc();
-        }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
-
-    private static long idleBytes() {
-        UnmeasuredMetric.model(idle(10)).run(); // loads classes, and displaces what caches hold of the previous run
-        return liveBytes();
-    }
-
-    /** What earlier tests have left in this JVM can be freed during the run, so the baseline is taken on both sides. */
-    private static Cost run(Scenario scenario) throws Exception {
-        long before = idleBytes();
-        Cost whole = withWholeHeap(scenario);
-        return new Cost(whole.heapBytes - Math.min(before, idleBytes()), whole.histogram, whole.metrics);
-    }
-
-    private static Cost withWholeHeap(Scenario scenario) throws Exception {
-        ScenarioModel model = UnmeasuredMetric.model(scenario);
-        model.run();
-        return new Cost(
-                (double) liveBytes(),
-                histogram(),
-                model.model().observations().stream().collect(Collectors.toMap(Observation::name, Observation::value)));
-    }
-
-    private static Scenario idle(int nodes) {
-        return HeapEstimateTest.benchmark(
-                "network.nodes=" + nodes, "duration=330 s", "workload={type: sessions, sessions: 1}");
-    }
-
-    private static void assertEstimated(Scenario scenario, Cost cost) {
+    private static void assertEstimated(Scenario scenario, RetainedHeap cost) {
         double estimate = HeapEstimate.of(scenario).orElseThrow().bytes();
-        assertTrue(estimate < cost.heapBytes && cost.heapBytes < 3 * estimate, estimate + " against " + cost.heapBytes);
+        assertTrue(
+                estimate < cost.heapBytes() && cost.heapBytes() < 3 * estimate,
+                estimate + " against " + cost.heapBytes());
     }
 
     @Test
     void anIdleNodeTakesLittleHeapForEachAccountAndNoMoreMessages() throws Exception {
-        Cost few = run(idle(300));
-        Cost many = run(idle(1_200));
+        RetainedHeap few = RetainedHeap.of(idle(300));
+        RetainedHeap many = RetainedHeap.of(idle(1_200));
 
-        double accountBytes = (many.heapBytes / 1_200 - few.heapBytes / 300) / 900;
+        double accountBytes = (many.heapBytes() / 1_200 - few.heapBytes() / 300) / 900;
         assertTrue(accountBytes < 200, accountBytes + " bytes for each account at each node");
         assertEstimated(idle(1_200), many);
-        assertEquals(4, many.metrics.get("network.sent") / few.metrics.get("network.sent"), 0.3);
+        assertEquals(4, many.metrics().get("network.sent") / few.metrics().get("network.sent"), 0.3);
     }
 
     @Test
@@ -99,7 +42,7 @@ class FullNodeHeapIT {
                 "network.nodes=150",
                 "duration=25 min",
                 "workload={type: sessions, sessions: 100, interval: 1 s, amount: 1 cr, session_duration: 30 s}");
-        assertEstimated(busy, run(busy));
+        assertEstimated(busy, RetainedHeap.of(busy));
     }
 
     private static Scenario trading(int days) {
@@ -138,10 +81,10 @@ class FullNodeHeapIT {
 
     /** Measures what expired sessions leave on the heap. A failed assertion gives exit status 1. */
     public static void main(String[] arguments) throws Exception {
-        run(trading(1)); // fills static caches
-        Cost early = run(trading(3));
-        Cost late = run(trading(7));
-        double sessions = late.metrics.get("sessions.paid") - early.metrics.get("sessions.paid");
+        RetainedHeap.of(trading(1)); // fills static caches
+        RetainedHeap early = RetainedHeap.of(trading(3));
+        RetainedHeap late = RetainedHeap.of(trading(7));
+        double sessions = late.metrics().get("sessions.paid") - early.metrics().get("sessions.paid");
 
         assertEquals(4 * 48, sessions, 20);
         for (String type : List.of("Block", "MeteringMarks$Metered")) {
@@ -149,10 +92,10 @@ class FullNodeHeapIT {
             assertTrue(more < sessions / 10, more + " more of " + type);
         }
         for (String metric : List.of("sessions.served", "sessions.ended.done", "metering.ended")) {
-            assertEquals(sessions, late.metrics.get(metric) - early.metrics.get(metric), 3, metric);
+            assertEquals(sessions, late.metrics().get(metric) - early.metrics().get(metric), 3, metric);
         }
         // History is never pruned, and so short a run is still filling the bounded tables against replay.
-        double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
+        double bytesEach = (late.heapBytes() - early.heapBytes()) / sessions;
         assertTrue(bytesEach < 9_000, bytesEach + " bytes for each session");
     }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /** Refuses a run whose workload or economy knows that it cannot fit the heap, which may take hours to fill. {@link HeapWatch} ends the others. */
 public final class HeapEstimate {
-    /** Of an economy; half of what a rental takes, since not every job that is wanted is served. */
-    private static final double RENTAL_BYTES = 750;
+    /** Of an economy; less than any identity takes, also one that has left or never trades. */
+    private static final double IDENTITY_BYTES = 600;
 
     private HeapEstimate() {}
 
@@ -53,11 +53,11 @@ public final class HeapEstimate {
 
     public static Optional<HeapEstimator.Need> of(Scenario scenario) {
         if (scenario.subject() instanceof Subject.Economy economy) {
-            double rentals = economy.study().paidRentalsKept();
+            double identities = economy.study().identitiesKept();
             return Optional.of(new HeapEstimator.Need(
-                    RENTAL_BYTES * rentals,
-                    String.format(Locale.ROOT, "the ledger keeps the history of about %,.0f rentals", rentals),
-                    "fewer members, jobs or days"));
+                    IDENTITY_BYTES * identities,
+                    String.format(Locale.ROOT, "it keeps about %,.0f present and former members", identities),
+                    "fewer members, or fewer that are replaced"));
         }
         return Capabilities.of(scenario, HeapEstimator.class).flatMap(workload -> workload.heap(scenario));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** No history of protocol v3 is pruned, so the estimate of the heap grows with the length of a run. */
+/** Full nodes prune no history, so their estimate of the heap grows with the length of a run. That of an economy follows its members. */
 class HistoryHeapTest {
     @Test
     void theHistoryOfProtocolV3CountsForTheWholeRun() {
@@ -23,18 +23,18 @@ class HistoryHeapTest {
     }
 
     @Test
-    void anEconomyCountsTheRentalsThatCanBePaidFor() {
+    void anEconomyCountsItsPresentAndFormerMembers() {
         String file = "economics/nodes/v3/growth.yaml";
-        String large =
-                "economy.groups=[{name: members, count: 100000, buys: {per_day: 0.1, hours: 4}, sells: {price: 1 cr}}]";
-        String shortage = HeapEstimate.shortage(years(file, "variants=[]", large), 2L << 30)
+        String large = "economy.groups=[{name: members, count: 100000, grows_to: 100000, leaves_per_year: 1,"
+                + " buys: {per_day: 0.1, hours: 4}, sells: {price: 1 cr}}]";
+        String shortage = HeapEstimate.shortage(years(file, "variants=[]", large), 1L << 28)
                 .orElseThrow();
 
-        assertTrue(shortage.contains("about 18,250,000 rentals"), shortage);
-        assertEquals(Optional.empty(), HeapEstimate.shortage(years(file), 1L << 30));
+        assertTrue(shortage.contains("about 599,042 present and former members"), shortage);
+        assertEquals(Optional.empty(), HeapEstimate.shortage(years(file), 1L << 28));
         assertEquals(
                 Optional.empty(),
-                HeapEstimate.shortage(years(file, "variants=[]", large.replace("1 cr", "0 cr")), 2L << 30));
+                HeapEstimate.shortage(years(file, "variants=[]", large.replace("year: 1", "year: 0")), 1L << 28));
     }
 
     private static Scenario years(String file, String... settings) {

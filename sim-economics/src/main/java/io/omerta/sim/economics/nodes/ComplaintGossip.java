@@ -5,19 +5,24 @@ import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.risk.Complaints;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.sim.economics.nodes.ComplaintBook.Edition;
+import io.omerta.sim.economics.nodes.ComplaintBook.Reach;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Carries complaints between the {@link Complaints} of each member, one link at a time, at the pace of a {@link ComplaintExchange}.
- * Members that are away or new hear them from a neighbour once they are connected. Attackers pass on only their own.
+ * Carries the lists of a {@link ComplaintBook} from member to member, one link at a time, at the pace of a {@link ComplaintExchange}.
+ * Members that are away or new hear them from a neighbour once they are connected. Attackers pass on only their own. Each
+ * member writes and weighs lists with its own {@link Complaints}.
  */
 final class ComplaintGossip {
     /** One round announces a list, and the next fetches it. */
@@ -38,20 +43,26 @@ final class ComplaintGossip {
         }
     }
 
-    /** A member's newest list, and the numbers of the identities that hold it. */
-    private record Spread(Identity accuser, ComplaintList list, BitSet holders) {}
+    /** @param isComplete whether a list has then reached all members that are connected */
+    private record Step(Reach reach, boolean hasHearers, boolean isComplete) {}
+
+    /** The numbers of those that are connected, and of those among them that pass on the lists of others. */
+    private record Presence(BitSet connected, BitSet relays) {}
 
     private final EventKernel kernel;
     private final Ledger ledger;
     private final Neighbourhood neighbourhood;
     private final Admissions admissions;
     private final int hopType;
-    private final Map<Identity, Complaints> books = new LinkedHashMap<>();
-    private final Map<Identity, Spread> newest = new LinkedHashMap<>();
-    private final Map<Identity, Spread> underWay = new LinkedHashMap<>();
+    private final ComplaintBook book = new ComplaintBook();
 
-    /** Today's links, by the number of an identity; empty until they are needed. */
-    private final Map<Integer, BitSet> links = new LinkedHashMap<>();
+    /** Each has only its member's own list. */
+    private final Map<Identity, Complaints> nodes = new LinkedHashMap<>();
+
+    private final Map<Identity, Edition> underWay = new LinkedHashMap<>();
+
+    /** Null until the day's first hop, since members may leave in their turns. */
+    private @Nullable Presence today;
 
     private boolean isHopDue;
 
@@ -63,8 +74,8 @@ final class ComplaintGossip {
         this.hopType = kernel.eventType("economy: complaints cross a link", (target, source, a, b, c, body) -> hop());
     }
 
-    Complaints of(Identity member) {
-        return books.computeIfAbsent(
+    private Complaints of(Identity member) {
+        return nodes.computeIfAbsent(
                 member,
                 unknown -> new Complaints(ledger.rules(), member.id, new Unsigned(member.id), admissions::isListed));
     }
@@ -78,26 +89,38 @@ final class ComplaintGossip {
     }
 
     private boolean publish(Identity member) {
-        Spread spread = new Spread(member, Objects.requireNonNull(of(member).listOf(member.id)), new BitSet());
-        spread.holders.set(member.number);
-        newest.put(member, spread);
-        start(spread);
+        start(book.add(member, Objects.requireNonNull(of(member).listOf(member.id))));
         return true;
+    }
+
+    /** A member's own complaints that have not expired, the oldest first. */
+    List<ComplaintList.Complaint> own(Identity member) {
+        return of(member).own(ledger.nowSeconds());
+    }
+
+    /** Adds up a value for each complaint about a provider that a member has heard, from what the member lets it weigh. */
+    int sum(Identity member, PeerId provider, Predicate<PeerId> isDisbelieved, IntUnaryOperator ofWeight) {
+        int[] sum = {0};
+        Complaints.Reader reader = (_, complaint, weight) ->
+                sum[0] += complaint.provider().equals(provider) ? ofWeight.applyAsInt(weight) : 0;
+        book.forEachHeld(member, provider, list -> of(member).read(list, ledger.nowSeconds(), isDisbelieved, reader));
+        return sum[0];
     }
 
     /** Called daily, when it is known who is connected. */
     void day() {
-        links.clear();
-        books.keySet().removeIf(member -> !member.isOnline);
-        if (newest.keySet().removeIf(accuser -> !admissions.isListed(accuser.id))) {
-            books.values().forEach(Complaints::forgetUnlisted);
+        today = null;
+        nodes.keySet().removeIf(member -> !member.isOnline);
+        if (book.isEmpty()) {
+            return;
         }
-        if (!newest.isEmpty()) {
-            BitSet connected = connected();
-            newest.values().stream()
-                    .filter(spread -> !missing(spread, connected).isEmpty())
-                    .forEach(this::start);
-        }
+        book.tidy(neighbourhood.numbers(_ -> true), accuser -> admissions.isListed(accuser.id));
+        BitSet connected = neighbourhood.numbers(Identity::isConnected);
+        Map<Reach, Boolean> isComplete = new LinkedHashMap<>();
+        book.newest()
+                .filter(edition -> !isComplete.computeIfAbsent(
+                        edition.reach, reach -> missing(reach, connected).isEmpty()))
+                .forEach(this::start);
     }
 
     /** Those whose complaints the next hop carries. */
@@ -105,8 +128,8 @@ final class ComplaintGossip {
         return underWay.keySet().stream();
     }
 
-    private void start(Spread spread) {
-        underWay.put(spread.accuser, spread);
+    private void start(Edition edition) {
+        underWay.put(edition.accuser, edition);
         if (!isHopDue) {
             isHopDue = true;
             kernel.schedule(kernel.now() + HOP_SECONDS * VirtualTime.SECOND, 1, hopType, 0, 0, 0, 0, null);
@@ -115,66 +138,51 @@ final class ComplaintGossip {
 
     private void hop() {
         isHopDue = false;
-        BitSet connected = connected();
-        BitSet relays = (BitSet) connected.clone();
-        for (Identity member : neighbourhood.members()) {
-            if (member.group.isAttacker) {
-                relays.clear(member.number);
-            }
-        }
-        List<Spread> spreads = new ArrayList<>(underWay.values());
+        Presence presence = presence();
+        List<Edition> editions = List.copyOf(underWay.values());
         underWay.clear();
-        for (Spread spread : spreads) {
-            BitSet tellers = (BitSet) spread.holders.clone();
-            tellers.and(relays);
-            voices(spread.accuser).forEach(voice -> tellers.set(voice.number, connected.get(voice.number)));
-            BitSet missing = missing(spread, connected);
-            BitSet hearers = new BitSet();
-            missing.stream()
-                    .filter(number -> linksOf(number).intersects(tellers))
-                    .forEach(hearers::set);
-            hearers.stream()
-                    .forEach(number ->
-                            of((Identity) ledger.accounts().get(number)).take(spread.list));
-            spread.holders.or(hearers);
-            if (!hearers.isEmpty() && !hearers.equals(missing)) {
-                start(spread);
+        Map<Reach, Step> relayed = new LinkedHashMap<>();
+        for (Edition edition : editions) {
+            Step step = relayed.computeIfAbsent(edition.reach, reach -> step(reach, List.of(), presence));
+            Identity accuser = edition.accuser;
+            if (!step.isComplete && !presence.relays.get(accuser.number)) {
+                // A Sybil identity has no links, and speaks through the members of its group.
+                step = step(edition.reach, accuser.isPerson ? List.of(accuser) : accuser.group.people, presence);
+            }
+            edition.reach = step.reach;
+            if (step.hasHearers && !step.isComplete) {
+                start(edition);
             }
         }
     }
 
-    /** A Sybil identity has no links, and speaks through the members of its group. */
-    private static List<Identity> voices(Identity accuser) {
-        return accuser.group.people.contains(accuser) ? List.of(accuser) : accuser.group.people;
+    private Presence presence() {
+        if (today == null) {
+            today = new Presence(
+                    neighbourhood.numbers(Identity::isConnected),
+                    neighbourhood.numbers(member -> member.isConnected() && !member.group.isAttacker));
+        }
+        return today;
     }
 
-    private static BitSet missing(Spread spread, BitSet connected) {
+    /** @param voices tell the list besides the relays that it has reached */
+    private Step step(Reach reach, List<Identity> voices, Presence presence) {
+        BitSet missing = missing(reach, presence.connected);
+        if (missing.isEmpty()) {
+            return new Step(reach, false, true);
+        }
+        BitSet tellers = (BitSet) reach.numbers.clone();
+        tellers.and(presence.relays);
+        voices.forEach(voice -> tellers.set(voice.number, presence.connected.get(voice.number)));
+        BitSet hearers = neighbourhood.across(tellers, missing);
+        BitSet reached = (BitSet) reach.numbers.clone();
+        reached.or(hearers);
+        return new Step(new Reach(reached), !hearers.isEmpty(), hearers.equals(missing));
+    }
+
+    private static BitSet missing(Reach reach, BitSet connected) {
         BitSet missing = (BitSet) connected.clone();
-        missing.andNot(spread.holders);
+        missing.andNot(reach.numbers);
         return missing;
-    }
-
-    private BitSet connected() {
-        BitSet connected = new BitSet();
-        neighbourhood.members().forEach(member -> connected.set(member.number, member.isConnected()));
-        return connected;
-    }
-
-    /** A link carries complaints both ways, whichever end has chosen the other. */
-    private BitSet linksOf(int number) {
-        if (links.isEmpty()) {
-            BitSet[] all = new BitSet[ledger.accounts().size()];
-            for (Identity member : neighbourhood.members()) {
-                all[member.number] = new BitSet(all.length);
-                links.put(member.number, all[member.number]);
-            }
-            for (Identity member : neighbourhood.members()) {
-                for (Identity neighbour : neighbourhood.of(member)) {
-                    all[member.number].set(neighbour.number);
-                    all[neighbour.number].set(member.number);
-                }
-            }
-        }
-        return Objects.requireNonNull(links.get(number));
     }
 }

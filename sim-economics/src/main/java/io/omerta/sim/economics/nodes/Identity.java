@@ -15,7 +15,6 @@ import java.util.List;
 final class Identity extends Holder implements Offer {
     final Group group;
     final int joinedDay;
-    final Trader trader;
 
     /** For its decisions and its neighbours. */
     final RandomStream random;
@@ -28,9 +27,14 @@ final class Identity extends Holder implements Offer {
     final Spending spending;
     final ArrayList<Identity> neighbours = new ArrayList<>(0);
     final List<Identity> avoided = new ArrayList<>(0);
+    Trader trader;
     Belief belief;
     boolean isAdmitted;
     boolean isFounder;
+
+    /** Whether it is among its group's {@link Group#people}. */
+    boolean isPerson;
+
     boolean signs = true;
     double leavesOnDay = Double.POSITIVE_INFINITY;
     double savedDollars;
@@ -52,6 +56,9 @@ final class Identity extends Holder implements Offer {
 
     /** When a newcomer first wanted a VM; -1 until then. */
     long firstWishSeconds = -1;
+
+    /** Sessions that have not ended. */
+    int renting;
 
     boolean wasServed;
     long wanted;

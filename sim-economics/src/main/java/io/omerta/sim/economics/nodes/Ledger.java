@@ -6,10 +6,10 @@ import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.peer.v3.Balances;
 import io.omerta.protocol.rules.RuleSet;
-import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Pruner;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.Hash;
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The accounts, the member list and the clock of an economy. It writes members' statements into one {@link History}, which every node
- * that is online would hold. Nobody signs rivals here, so the statements need no signatures.
+ * that is online would hold. Nobody signs rivals here, so the statements need no signatures, and are forgotten once they are
+ * sealed and settled.
  */
 final class Ledger {
     static final double CREDIT = 1e6;
@@ -58,6 +59,11 @@ final class Ledger {
     private final Stewardship stewardship;
     private final Providers providers;
     private final Map<Hash, Fact.Lock> open = new LinkedHashMap<>();
+    private final Pruner pruner;
+
+    /** The statements that the history has yet to forget, in their order. An outcome goes with its lock. */
+    private final List<Fact> kept = new ArrayList<>();
+
     private long statements;
     private long candidates;
     private long burntMicros;
@@ -69,6 +75,7 @@ final class Ledger {
                 new Network(hash(-1), MoneyTerms.of(rules.protocol()), LedgerTerms.of(rules.protocol(), List.of()));
         this.providers = new Providers(this);
         this.history = new History(new PlainStore(), network.ledger(), Stewardship.founding(grantMicros), providers);
+        this.pruner = new Pruner(history);
         this.stewardship = new Stewardship(this, random);
     }
 
@@ -196,6 +203,9 @@ final class Ledger {
             candidates++;
             stewardship.added(candidate);
         }
+        if (!(fact instanceof Fact.Outcome)) {
+            kept.add(fact);
+        }
     }
 
     MoneyTerms terms() {
@@ -216,8 +226,19 @@ final class Ledger {
 
     /** Called before the next day changes anything, and at the end of the run. */
     void endDay() {
-        stewardship.endDay();
+        boolean hasSealed = stewardship.endDay();
         providers.review();
+        if (hasSealed) {
+            kept.removeIf(this::prune);
+        }
+    }
+
+    private boolean prune(Fact fact) {
+        boolean isRemoved = pruner.remove(fact);
+        if (isRemoved) {
+            providers.forget(fact.id());
+        }
+        return isRemoved;
     }
 
     /** Called daily, when it is known who is online and who signs. */
@@ -305,7 +326,7 @@ final class Ledger {
     Check audit() {
         open.values().forEach(lock -> publish(new Fact.Outcome(nextId(), lock, 0)));
         open.clear();
-        Audit.of(history.ledger(), network.ledger());
+        pruner.audit();
         return compareAccounts();
     }
 }

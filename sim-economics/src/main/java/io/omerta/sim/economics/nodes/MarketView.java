@@ -7,7 +7,6 @@ import io.omerta.sim.economics.nodes.api.Board;
 import io.omerta.sim.economics.nodes.api.Market;
 import io.omerta.sim.economics.nodes.api.Offer;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -68,7 +67,7 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
 
     @Override
     public void rename() {
-        if (!self.group.people.contains(self)) {
+        if (!self.isPerson) {
             throw new Plugged.Refused("renamed a Sybil identity; create another with newIdentity()");
         }
         self.isRenaming = true;
@@ -91,28 +90,17 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
 
     @Override
     public int complaints(PeerId provider) {
-        int[] count = {0};
-        economy.complaints
-                .of(self)
-                .read(
-                        nowSeconds(),
-                        accuser -> false,
-                        (accuser, complaint, weight) ->
-                                count[0] += complaint.provider().equals(provider) ? 1 : 0);
-        return count[0];
+        return economy.complaints.sum(self, provider, _ -> false, _ -> 1);
     }
 
     @Override
     public ToIntFunction<PeerId> complaintWeights(Predicate<PeerId> isDisbelieved) {
-        Map<PeerId, Integer> weights = economy.complaints.of(self).weightsPermille(nowSeconds(), isDisbelieved);
-        return provider -> weights.getOrDefault(provider, 0);
+        return provider -> economy.complaints.sum(self, provider, isDisbelieved, weight -> weight);
     }
 
     @Override
     public List<PeerId> accused() {
-        return economy.complaints.of(self).own(nowSeconds()).stream()
-                .map(Complaint::provider)
-                .toList();
+        return economy.complaints.own(self).stream().map(Complaint::provider).toList();
     }
 
     @Override

@@ -125,6 +125,7 @@ final class NodeEconomy implements ReplicationModel {
         }
         history.day(day);
         ledger.endDay();
+        population.dismissTraders();
         List<Shock> shocks =
                 study.shocks().stream().filter(shock -> shock.lastsOn(day)).toList();
         cloud.day(day, shocks.stream().mapToDouble(Shock::cloudPrice).reduce(1, (one, other) -> one * other));

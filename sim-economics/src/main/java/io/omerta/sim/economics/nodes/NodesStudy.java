@@ -137,8 +137,8 @@ record NodesStudy(
     }
 
     @Override
-    public double paidRentalsKept() {
-        return ExpectedRentals.of(this);
+    public double identitiesKept() {
+        return ExpectedIdentities.of(this);
     }
 
     @Override

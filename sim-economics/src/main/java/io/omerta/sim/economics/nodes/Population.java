@@ -18,12 +18,17 @@ import java.util.stream.Stream;
 final class Population {
     static final int YEAR_DAYS = 365;
 
+    private static final Trader NOBODY = new Trader() {};
+
     private final int days;
     private final Ledger ledger;
     private final Neighbourhood neighbourhood;
     private final Admissions admissions;
     private final RandomStreams streams;
     private final List<Identity> founders = new ArrayList<>();
+
+    /** Those that have left, and still have their traders. */
+    private final List<Identity> leaving = new ArrayList<>();
 
     Population(int days, Ledger ledger, Neighbourhood neighbourhood, Admissions admissions, RandomStreams streams) {
         this.days = days;
@@ -37,13 +42,19 @@ final class Population {
         return founders;
     }
 
+    /** Frees what the traders of former members remember, once they have been told how their last sessions ended. */
+    void dismissTraders() {
+        leaving.stream().filter(member -> member.renting == 0).forEach(member -> member.trader = NOBODY);
+        leaving.removeIf(member -> member.renting == 0);
+    }
+
     void day(Group group, int day) {
         for (int i = group.people.size() - 1; i >= 0; i--) {
             Identity person = group.people.get(i);
             if (person.leavesOnDay <= day) {
-                leave(group.people.remove(i));
+                retire(group.people.remove(i));
             } else if (person.isRenaming && person.isOnline) {
-                leave(group.people.remove(i));
+                retire(group.people.remove(i));
                 ledger.give(person, arrive(group, day, 1), ledger.spendableMicros(person));
                 group.add(Flow.IDENTITIES, 1);
             }
@@ -85,6 +96,7 @@ final class Population {
             equip(person, spec.sells(), priceLevel, traits);
         }
         group.people.add(person);
+        person.isPerson = true;
         if (person.isFounder) {
             founders.add(person);
             ledger.create(person, spec.balanceMicros());
@@ -138,12 +150,19 @@ final class Population {
         return identity;
     }
 
+    private void retire(Identity person) {
+        person.isPerson = false;
+        leave(person);
+    }
+
     void leave(Identity member) {
         if (member.isOnline) {
             member.isOnline = false;
             member.belief = new Belief(ledger.terms(), 0); // frees most of its memory
+            leaving.add(member);
             admissions.left(member);
             neighbourhood.remove(member);
+            ledger.providers().left(member);
         }
     }
 }

@@ -112,9 +112,20 @@ final class Providers implements History.Observer {
     }
 
     /** The lock's service is over. */
-    void served(Session session, MoneyLock lock, long paidMicros) {
-        policy(session).served(lock.id(), paidMicros, nowMillis());
-        watched.add(policy(session));
+    void served(MoneyLock lock, long paidMicros) {
+        Provider policy = Objects.requireNonNull(sales.get(lock.id())).policy();
+        policy.served(lock.id(), paidMicros, nowMillis());
+        watched.add(policy);
+    }
+
+    /** Its sales still end as they would have. */
+    void left(Identity member) {
+        sellers.remove(member);
+    }
+
+    /** A statement is sealed and settled. If it is a lock, its provider has released it at the last {@link #review}. */
+    void forget(Hash statement) {
+        sales.remove(statement);
     }
 
     /** Lets providers release what has become firm, or has counted for long enough. */

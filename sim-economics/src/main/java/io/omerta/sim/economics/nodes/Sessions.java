@@ -69,6 +69,7 @@ final class Sessions {
             return false;
         }
         provider.busy += session.rental.size;
+        session.rental.consumer.renting++;
         scheduleEnd(session);
         if (provider != session.rental.consumer) {
             running.add(session);
@@ -190,6 +191,7 @@ final class Sessions {
         Identity consumer = session.rental.consumer;
         Identity provider = session.provider;
         session.isOver = true;
+        consumer.renting--;
         running.remove(session);
         long paidSeconds = Math.min(session.seconds, session.servedSeconds + session.aheadSeconds);
         long paid = session.costMicros(paidSeconds);
@@ -198,7 +200,7 @@ final class Sessions {
         if (lock != null) {
             close(new Closing(consumer, provider, lock, paid));
             consumer.belief.settleAdvance(lock.id(), lost);
-            providers.served(session, lock, paid);
+            providers.served(lock, paid);
             issuance.sold(provider, paid);
         }
 

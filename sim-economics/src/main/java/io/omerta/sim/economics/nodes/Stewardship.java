@@ -176,15 +176,19 @@ final class Stewardship {
         }
     }
 
-    /** The steward seals what is decided. Testimony in sealed slots is forgotten, so that of a quorum need not be written first. */
-    void endDay() {
+    /**
+     * The steward seals what is decided. Testimony in sealed slots is forgotten, so that of a quorum need not be written first.
+     *
+     * @return whether it has sealed anything
+     */
+    boolean endDay() {
         if (isStewardOnline && hasQuorum()) {
             undecided(0).forEach(statement -> toSeal.add(statement.id()));
             clearPending();
         } else {
             testify();
         }
-        seal();
+        return seal();
     }
 
     /** Those that are decided now go into the next seal. */
@@ -207,11 +211,13 @@ final class Stewardship {
         testifiedUpTo.clear();
     }
 
-    private void seal() {
-        if (isStewardOnline && !toSeal.isEmpty()) {
-            extend(new Fact.Seal(ledger.nextId(), STEWARD, head, toSeal));
-            toSeal.clear();
+    private boolean seal() {
+        if (!isStewardOnline || toSeal.isEmpty()) {
+            return false;
         }
+        extend(new Fact.Seal(ledger.nextId(), STEWARD, head, toSeal));
+        toSeal.clear();
+        return true;
     }
 
     private void extend(Fact.StewardAct act) {

@@ -22,8 +22,8 @@ public interface EconomicStudy {
         return List.of();
     }
 
-    /** About how many paid rentals one replication keeps in memory, so that a run which cannot fit is refused before it starts. */
-    default double paidRentalsKept() {
+    /** About how many identities one replication keeps in memory, so that a run which cannot fit is refused before it starts. */
+    default double identitiesKept() {
         return 0;
     }
 

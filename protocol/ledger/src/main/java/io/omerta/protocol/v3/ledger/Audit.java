@@ -14,6 +14,22 @@ import java.util.stream.Stream;
  * @param withheldMicros the open locks and burnt fees of all counted entries
  */
 public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
+    /** The sums of counted entries from the beginnings of chains. */
+    static final class Tally {
+        private final Map<PeerId, Sum> sums = new LinkedHashMap<>();
+        private final Map<PeerId, Long> lengths = new LinkedHashMap<>();
+        private Sum withheld = Sum.ZERO;
+
+        void add(Item item, LedgerTerms terms) {
+            PeerId account = item.entry().account();
+            Audit.add(sums, account, -item.costMicros());
+            Audit.add(sums, account, -terms.feeMicros());
+            Audit.add(sums, item.payee(), item.paysMicros());
+            withheld = withheld.plus(item.costMicros() - item.paysMicros()).plus(terms.feeMicros());
+            lengths.merge(account, 1L, Long::sum);
+        }
+    }
+
     /**
      * Checks that each balance is its grant and the sum of the counted entries, that none is negative, and that balances, open locks
      * and fees add up to the grants.
@@ -21,25 +37,29 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
      * @throws IllegalStateException if not
      */
     public static Audit of(Ledger ledger, LedgerTerms terms) {
-        Map<PeerId, Sum> sums = new LinkedHashMap<>();
+        return of(ledger, terms, new Tally());
+    }
+
+    /** @param pruned the entries that the ledger no longer has */
+    static Audit of(Ledger ledger, LedgerTerms terms, Tally pruned) {
+        Tally kept = new Tally();
+        Map<PeerId, Sum> sums = kept.sums;
+        sums.putAll(pruned.sums);
+        kept.withheld = pruned.withheld;
         Sum grants = Sum.ZERO;
-        Sum withheld = Sum.ZERO;
         for (Map.Entry<PeerId, Account> row : ledger.accounts().entrySet()) {
             PeerId id = row.getKey();
             grants = grants.plus(row.getValue().grantMicros())
                     .plus(row.getValue().carriedMicros());
             add(sums, id, row.getValue().grantMicros());
             add(sums, id, row.getValue().carriedMicros());
-            for (Item item : ledger.chain(id, Long.MAX_VALUE)) {
+            for (Item item : ledger.chain(id, row.getValue().length() - pruned.lengths.getOrDefault(id, 0L))) {
                 if (item.position() <= row.getValue().counted()) {
-                    add(sums, id, -item.costMicros());
-                    add(sums, id, -terms.feeMicros());
-                    add(sums, item.payee(), item.paysMicros());
-                    withheld =
-                            withheld.plus(item.costMicros() - item.paysMicros()).plus(terms.feeMicros());
+                    kept.add(item, terms);
                 }
             }
         }
+        Sum withheld = kept.withheld;
         for (Base.OpenLock open : terms.openLocks()) {
             Item item = ledger.item(open.lock().id());
             add(sums, open.lock().account(), -item.costMicros());

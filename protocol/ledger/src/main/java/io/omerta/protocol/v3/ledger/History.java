@@ -249,6 +249,27 @@ public final class History {
         return true;
     }
 
+    /** For the {@link Pruner}. A seal stays, without its ids. */
+    void forget(Fact fact) {
+        switch (fact) {
+            case Candidate candidate -> {
+                facts.remove(fact.id());
+                slots.forget(candidate);
+                // The chains keep this entry, which the next one extends, until that is forgotten too.
+                if (candidate instanceof Entry entry && entry.previous() != null) {
+                    ledger.forget(entry.previous());
+                    firm.forget(entry.previous());
+                }
+            }
+            case Testimony _ -> {
+                facts.remove(fact.id());
+                testimonies.remove(fact.id());
+            }
+            case Seal seal -> facts.put(seal.id(), new Seal(seal.id(), seal.steward(), seal.previous(), List.of()));
+            default -> {}
+        }
+    }
+
     /** Says whose member lists count while the owner follows nothing else. */
     public void follow(Origin origin) {
         if (!origin.equals(follows.origin())) {

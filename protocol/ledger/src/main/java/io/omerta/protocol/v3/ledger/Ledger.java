@@ -268,6 +268,11 @@ public final class Ledger {
         }
     }
 
+    /** Removes an entry's row, and leaves what it has cost and paid. */
+    void forget(Hash entry) {
+        items.remove(entry);
+    }
+
     Item item(Hash id) {
         return requireNonNull(items.get(id), "an entry of a winning chain is missing from the store");
     }

@@ -186,6 +186,12 @@ public final class Slots {
         }
     }
 
+    /** Removes a sealed statement that has no rival. */
+    void forget(Candidate candidate) {
+        candidates.remove(candidate.slot());
+        seals.remove(candidate.id());
+    }
+
     /** Whether a slot that has a candidate can still be won by testimony. */
     boolean isOpen(Slot slot) {
         return unsealed.containsKey(slot) || seniority(best(candidates(slot))) == UNSEALED;

@@ -64,7 +64,8 @@ public interface Market {
     }
 
     /**
-     * What the complaints that have reached this member weigh against each provider, in thousandths of a full complaint.
+     * What the complaints that have reached this member weigh against each provider, in thousandths of a full complaint. The function
+     * reads the complaints, and asks the predicate, each time that it is applied.
      *
      * @param isDisbelieved accusers to leave out, besides those that accuse this member
      */

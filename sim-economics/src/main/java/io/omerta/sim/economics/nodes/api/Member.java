@@ -65,7 +65,7 @@ public interface Member {
     /** Starts or stops testifying as a witness. */
     void witness(boolean signs);
 
-    /** Leaves for good. Its money stays in its account, and running sessions are finished. */
+    /** Leaves for good. Its money stays in its account, and running sessions are finished. After that its trader is dropped. */
     void leave();
 
     /**
