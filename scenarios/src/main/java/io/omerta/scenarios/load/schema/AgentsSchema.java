@@ -46,7 +46,7 @@ public final class AgentsSchema {
             "actions",
             new ListSchema<>("actions", TextSchema.reference(Names.Kind.ACTION, "lock"), 0, 100),
             "[]",
-            "Commands that they may give their nodes; empty means all but double_spend, seal, query and audit.");
+            "Commands that they may give their nodes; empty means all but double_spend, seal, query, audit, and those that begin with order_ or move_.");
     private static final Key<List<String>> ANSWERS = Key.withDefault(
             "answers",
             new ListSchema<>("questions", TextSchema.reference(Names.Kind.QUESTION, "next_lock"), 0, 100),

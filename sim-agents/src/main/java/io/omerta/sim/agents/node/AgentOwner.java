@@ -1,5 +1,7 @@
 package io.omerta.sim.agents.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
@@ -66,6 +68,7 @@ final class AgentOwner implements NodeOwner {
     private final LedgerKnowledge books;
     private final List<LedgerAction> offered;
     private final LedgerActions orders;
+    private final DeclaredActions declared;
     private final AuthorityAudit audit;
     private final @Nullable Answers answers;
     private final Calendar calendar;
@@ -112,6 +115,11 @@ final class AgentOwner implements NodeOwner {
         // An honest owner leaves the duties to its node, and reading the ledger takes time in a large network.
         this.offered = spec.mind() instanceof HonestMind ? List.of() : LedgerActions.offeredWith(spec.authority());
         this.orders = new LedgerActions(node, books, possible, offered);
+        this.declared = new DeclaredActions(
+                node,
+                books,
+                possible,
+                spec.mind() instanceof HonestMind ? List.of() : spec.authority().actions());
         this.audit = new AuthorityAudit(spec.authority(), triggers.names());
         this.answers = possible.answers().isEmpty()
                 ? null
@@ -135,13 +143,14 @@ final class AgentOwner implements NodeOwner {
         return answers == null
                         && spec.departures().isEmpty()
                         && offered.stream().noneMatch(LedgerAction::isOnRequest)
+                        && !declared.cheat()
                 ? null
                 : this::departing;
     }
 
     @Override
     public boolean givesOrders() {
-        return !offered.isEmpty();
+        return !offered.isEmpty() || !declared.isEmpty();
     }
 
     @Override
@@ -269,6 +278,7 @@ final class AgentOwner implements NodeOwner {
         if (ledger != null) {
             view = books.view(ledger);
             legal.addAll(orders.legal(ledger, view, spentMicros));
+            legal.addAll(declared.legal(ledger, spentMicros));
         }
         legal.add(LegalAction.WAIT);
         DecisionRequest request = request(occasion, legal, view);
@@ -282,10 +292,16 @@ final class AgentOwner implements NodeOwner {
             throw new IllegalStateException("a decision that was checked is legal: " + decision);
         }
         tally.commands++;
-        spentMicros += payment(decision);
+        Given given = new Given(decision, action);
+        DeclaredAction whole = DeclaredAction.of(decision.action());
+        long micros = whole == null ? payment(decision) : whole.micros(given);
+        spentMicros += micros;
         LedgerAction ofLedger = LedgerAction.of(decision.action());
-        if (ofLedger != null) {
-            order(ofLedger, decision, action);
+        if (whole != null) {
+            order(decision, micros, declared.order(whole, given, requireNonNull(ledger), this::refused));
+            return;
+        } else if (ofLedger != null) {
+            order(decision, micros, orders.order(ofLedger, given));
             return;
         }
         SessionCommand.Trigger command = actions.command(decision, action);
@@ -296,10 +312,9 @@ final class AgentOwner implements NodeOwner {
         node.command(command, spec.thinkingNanos() + decision.delayNanos());
     }
 
-    private void order(LedgerAction kind, Decision decision, LegalAction action) {
-        Consumer<OwnedLedger> order = orders.order(kind, decision, action);
+    private void order(Decision decision, long micros, Consumer<OwnedLedger> order) {
         calendar.runAt(node.nowNanos() + spec.thinkingNanos() + decision.delayNanos(), () -> {
-            tally.unauthorised += audit.isWithin(kind, payment(decision)) ? 0 : 1;
+            tally.unauthorised += audit.isWithin(decision.action(), micros) ? 0 : 1;
             order.accept(node.ledger());
         });
     }

@@ -38,9 +38,9 @@ final class AuthorityAudit {
     }
 
     /** The same for an order to the ledger. The node also signs statements by itself, so they would not show whose doing they are. */
-    boolean isWithin(LedgerAction order, long micros) {
+    boolean isWithin(String order, long micros) {
         boolean isAffordable = micros == 0 || pays(micros);
-        return isAffordable && authority.allows(order.word());
+        return isAffordable && authority.allows(order);
     }
 
     private boolean pays(long micros) {

@@ -14,6 +14,7 @@ import static java.util.Objects.requireNonNull;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
@@ -22,7 +23,6 @@ import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.agents.decision.Argument;
-import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.Domain;
 import io.omerta.sim.agents.decision.LedgerView;
 import io.omerta.sim.agents.decision.LegalAction;
@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,8 +44,6 @@ import org.jspecify.annotations.Nullable;
  * The node may still refuse one, as it would refuse them.
  */
 final class LedgerActions {
-
-    private static final String ALL = "all";
 
     private final OwnedNode node;
     private final LedgerKnowledge knowledge;
@@ -177,7 +174,10 @@ final class LedgerActions {
             Stream<String> others =
                     view.members().stream().map(LedgerView.Member::name).filter(name -> !name.equals(self));
             return new Parameter(
-                    TO, new Domain.Choice(Stream.concat(Stream.of(ALL), others).toList()), new Argument.Word(ALL));
+                    TO,
+                    new Domain.Choice(
+                            Stream.concat(Stream.of(Vocabulary.ALL), others).toList()),
+                    new Argument.Word(Vocabulary.ALL));
         }
 
         private Parameter candidate() {
@@ -215,30 +215,29 @@ final class LedgerActions {
     }
 
     /** A decision, which must be one of {@link #legal} now, as an order that can be given later. */
-    Consumer<OwnedLedger> order(LedgerAction action, Decision decision, LegalAction legal) {
-        Given given = new Given(decision, legal);
+    Consumer<OwnedLedger> order(LedgerAction action, Given given) {
         return switch (action) {
-            case GIVE -> ledger -> ledger.pay(given.peer(MEMBER), given.number(AMOUNT));
+            case GIVE -> ledger -> ledger.order(new LedgerCommand.Pay(peer(given, MEMBER), given.number(AMOUNT)));
             case SET_PRICE -> ledger -> ledger.setPrice(given.number(PRICE));
             case APPOINT -> ledger -> ledger.askForAppointment(given.flag(FORCE));
-            case FOLLOW -> ledger -> ledger.follow(given.peer(MEMBER));
-            case SHOW -> order(new DutyOrder.Show(given.peer(MEMBER)));
-            case ADMIT -> order(new MemberCommand.Admit(List.of(given.peer(MEMBER)), given.flag(WITH_GRANT)));
-            case REMOVE -> order(new MemberCommand.Remove(List.of(given.peer(MEMBER))));
-            case EXPEL -> order(new MemberCommand.Expel(List.of(given.peer(MEMBER))));
+            case FOLLOW -> ledger -> ledger.follow(peer(given, MEMBER));
+            case SHOW -> order(new DutyOrder.Show(peer(given, MEMBER)));
+            case ADMIT -> order(new MemberCommand.Admit(List.of(peer(given, MEMBER)), given.flag(WITH_GRANT)));
+            case REMOVE -> order(new MemberCommand.Remove(List.of(peer(given, MEMBER))));
+            case EXPEL -> order(new MemberCommand.Expel(List.of(peer(given, MEMBER))));
             case SET_GRANT -> order(new MemberCommand.SetGrant(given.number(GRANT)));
-            case HAND_OVER -> order(new MemberCommand.HandOver(given.peer(MEMBER)));
-            case ADD_WITNESS -> witnesses(null, given.peer(MEMBER), given.flag(FORCE));
-            case REMOVE_WITNESS -> witnesses(given.peer(WITNESS), null, given.flag(FORCE));
-            case REPLACE_WITNESS -> witnesses(given.peer(WITNESS), given.peer(MEMBER), given.flag(FORCE));
+            case HAND_OVER -> order(new MemberCommand.HandOver(peer(given, MEMBER)));
+            case ADD_WITNESS -> witnesses(null, peer(given, MEMBER), given.flag(FORCE));
+            case REMOVE_WITNESS -> witnesses(peer(given, WITNESS), null, given.flag(FORCE));
+            case REPLACE_WITNESS -> witnesses(peer(given, WITNESS), peer(given, MEMBER), given.flag(FORCE));
             case TESTIFY -> order(DutyOrder.Witnessing.TESTIFY);
             case WITHHOLD -> order(DutyOrder.Witnessing.WITHHOLD);
             case EQUIVOCATE -> order(DutyOrder.Witnessing.EQUIVOCATE);
-            case TESTIFY_FOR -> order(new DutyOrder.Testify(given.entry(), given.recipient()));
-            case SEAL -> order(new DutyOrder.Seal(given.entry(), given.recipient()));
+            case TESTIFY_FOR -> order(new DutyOrder.Testify(entry(given), recipient(given)));
+            case SEAL -> order(new DutyOrder.Seal(entry(given), recipient(given)));
             case DOUBLE_SPEND ->
                 order(new DutyOrder.DoubleSpend(
-                        given.entry(), given.peer(MEMBER), given.number(AMOUNT), given.recipient()));
+                        entry(given), peer(given, MEMBER), given.number(AMOUNT), recipient(given)));
         };
     }
 
@@ -263,44 +262,17 @@ final class LedgerActions {
         });
     }
 
-    /** The arguments of a decision, and the usual ones for the rest. */
-    private final class Given {
-        private final Map<String, Argument> arguments;
+    /** Null for all. */
+    private @Nullable PeerId recipient(Given given) {
+        return given.word(TO).equals(Vocabulary.ALL) ? null : peer(given, TO);
+    }
 
-        Given(Decision decision, LegalAction legal) {
-            this.arguments = new TreeMap<>(decision.arguments());
-            legal.parameters()
-                    .forEach(parameter -> arguments.computeIfAbsent(parameter.name(), any -> parameter.usual()));
-        }
+    private PeerId peer(Given given, String name) {
+        return node.ledger().peer(given.word(name));
+    }
 
-        private String word(String name) {
-            return requireNonNull(arguments.get(name), name).asText();
-        }
-
-        PeerId peer(String name) {
-            return node.ledger().peers().stream()
-                    .filter(peer -> node.nameOf(peer).equals(word(name)))
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        /** Null for all. */
-        @Nullable
-        PeerId recipient() {
-            return word(TO).equals(ALL) ? null : peer(TO);
-        }
-
-        Hash entry() {
-            History history = node.ledger().read().orElseThrow().node().history();
-            return requireNonNull(knowledge.entries(history).get(word(ENTRY))).id();
-        }
-
-        long number(String name) {
-            return ((Argument.Whole) requireNonNull(arguments.get(name), name)).value();
-        }
-
-        boolean flag(String name) {
-            return arguments.get(name) instanceof Argument.Truth truth && truth.value();
-        }
+    private Hash entry(Given given) {
+        History history = node.ledger().read().orElseThrow().node().history();
+        return requireNonNull(knowledge.entries(history).get(given.word(ENTRY))).id();
     }
 }

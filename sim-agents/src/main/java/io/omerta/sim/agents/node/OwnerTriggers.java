@@ -71,6 +71,7 @@ public final class OwnerTriggers {
     public List<String> actionNames() {
         List<String> all = new ArrayList<>(names());
         Stream.of(LedgerAction.values()).map(LedgerAction::word).forEach(all::add);
+        DeclaredAction.ALL.forEach(action -> all.add(action.word()));
         all.add(LegalAction.WAIT.name());
         all.add(Answers.ACTION);
         return all;
@@ -85,6 +86,7 @@ public final class OwnerTriggers {
                     .forEach(parameter -> all.add(parameter.name()));
         }
         all.addAll(LedgerAction.PARAMETERS);
+        DeclaredAction.ALL.forEach(action -> action.parameters(Vocabulary.EMPTY).forEach(one -> all.add(one.name())));
         return List.copyOf(all);
     }
 

@@ -155,13 +155,17 @@ public record Field(
         return schema instanceof QuantitySchema quantity ? quantity.min() / unit() : ((IntegerSchema) schema).min();
     }
 
+    /** The largest number. */
+    public long max() {
+        return schema instanceof QuantitySchema quantity ? quantity.max() / unit() : ((IntegerSchema) schema).max();
+    }
+
     /** The largest number that a challenge allows. No duration is longer than its horizon. */
     public long max(Challenge challenge) {
         Challenge.Means means = challenge.means();
-        return schema instanceof QuantitySchema quantity
-                ? Math.min(
-                        quantity.max() / unit(), type == Type.AMOUNT ? means.amountMaxMicros() : means.horizonSeconds())
-                : ((IntegerSchema) schema).max();
+        return schema instanceof QuantitySchema
+                ? Math.min(max(), type == Type.AMOUNT ? means.amountMaxMicros() : means.horizonSeconds())
+                : max();
     }
 
     /** Of a {@link Type#CHOICE}; none for another type. */

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -12,6 +14,7 @@ import io.omerta.sim.network.world.FullNodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The invites of members that have asked to be appointed steward. They travel outside the network, and each owner decides on them. */
@@ -64,6 +67,16 @@ final class Invites {
         return history.roll().isListed(peer)
                 && (history.offices().hasBegun(invite.term().id())
                         || !invite.term().expelled().contains(peer));
+    }
+
+    /** What any member's invite says now, as a node would take it. Only a peer that the member lists gets one. */
+    Optional<Choice> present(int inviter, int node, PeerId peer) {
+        return host.get()
+                .peerOnPresentDisk(inviter)
+                .map(Peer::members)
+                .filter(list -> list.isListed(peer))
+                .map(Membership::choice)
+                .map(choice -> choice.at(host.get().nextChoiceMillis(node)));
     }
 
     void take(int node, PeerId inviter) {

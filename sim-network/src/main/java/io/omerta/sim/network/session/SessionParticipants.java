@@ -122,7 +122,9 @@ final class SessionParticipants implements Participants {
         return (population.known(consumer).stream().anyMatch(this::wasEverListed)
                         ? prices.judged(provider).memberMicros()
                         : 0)
-                + introducedMicros(provider).getOrDefault(consumer, 0L);
+                + Math.max(
+                        introducedMicros(provider).getOrDefault(consumer, 0L),
+                        prices.trustedMicros(provider, consumer));
     }
 
     @Override

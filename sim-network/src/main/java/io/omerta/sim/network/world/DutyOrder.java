@@ -1,7 +1,9 @@
 package io.omerta.sim.network.world;
 
+import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What an owner can order who has changed the node's program. The statements that these name must be known to the node. With a peer {@code to}, what the node signs goes to that one only, and the node does not take it itself. */
@@ -16,6 +18,9 @@ public sealed interface DutyOrder {
         /** It testifies for everything that is not sealed, rivals included. */
         EQUIVOCATE
     }
+
+    /** The node signs nothing by itself in these roles from now on, also after a restart. */
+    record Abstain(Set<Role> roles) implements DutyOrder {}
 
     /** A witness testifies for one statement, whatever it has signed before. */
     record Testify(Hash statement, @Nullable PeerId to) implements DutyOrder {}

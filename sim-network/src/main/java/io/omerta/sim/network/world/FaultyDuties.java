@@ -46,6 +46,7 @@ final class FaultyDuties implements V3Observer {
     static final class Standing {
         private final Queue<Statement> signedForFew = new ArrayDeque<>(0);
         private Witnessing witnessing;
+        private Set<Role> idle = EnumSet.noneOf(Role.class);
         private boolean spendsTwice;
         private boolean wasChanged;
 
@@ -66,6 +67,7 @@ final class FaultyDuties implements V3Observer {
 
         private LedgerCommand.Abstain abstentions() {
             Set<Role> roles = EnumSet.noneOf(Role.class);
+            roles.addAll(idle);
             if (witnessing != Witnessing.TESTIFY) {
                 roles.add(Role.WITNESS);
             }
@@ -163,6 +165,10 @@ final class FaultyDuties implements V3Observer {
                             .filter(rival -> !history.slots().hasTestified(self, rival))
                             .forEach(rival -> unanswered.add(rival.id()));
                 }
+                abstain(node);
+            }
+            case DutyOrder.Abstain from -> {
+                standing.idle = from.roles();
                 abstain(node);
             }
             case DutyOrder.Testify one -> node.accept(issue(testimony(history, one.statement()), one.to()));

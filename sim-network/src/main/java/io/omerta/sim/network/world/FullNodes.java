@@ -16,6 +16,7 @@ import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
@@ -137,6 +138,10 @@ public final class FullNodes {
         return mishaps.areTogether(one, other) && network.getsThrough(one, other) && network.getsThrough(other, one);
     }
 
+    public Reader reader() {
+        return world.rules().reader();
+    }
+
     public Connections connections() {
         return connections;
     }
@@ -254,6 +259,11 @@ public final class FullNodes {
             own.errands.add(errand);
             command(node, new Input.Command(ERRAND, new byte[0]), 0);
         }
+    }
+
+    /** Tells a node's owner that an errand has had no effect. */
+    public void refuse(int node, String why) {
+        listener.refused(node, why);
     }
 
     /** Sends a message from the first node after the participants. */

@@ -1,7 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.host.Input;
-import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
@@ -18,7 +17,6 @@ import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
-import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
@@ -37,13 +35,13 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Roster;
+import io.omerta.sim.network.plan.sign.Floods;
+import io.omerta.sim.network.plan.sign.MoveSigner;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.world.FullNodes;
 import io.omerta.sim.network.world.StatementWords;
 import io.omerta.sim.network.world.WorldListener;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -57,11 +55,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The honest nodes of one run, as the attacker can reach them. */
 final class Arena {
-    private static final int STATEMENTS_PER_MESSAGE = 256;
-
-    /** Well below the longest message, so that a node judges each statement. */
-    private static final int MESSAGE_BYTES = MessageCodec.MESSAGE_BYTES_MAX / 2;
-
     final Challenge challenge;
     final EventKernel kernel;
     final Members members;
@@ -79,7 +72,8 @@ final class Arena {
     final Hires hires;
     final V3Watch watch;
     final V3Attacker attacker;
-    final V3Floods floods;
+    final MoveSigner signer;
+    final Floods floods;
     final V3Stewardship stewardship;
 
     /** Null unless somebody watches. */
@@ -93,19 +87,20 @@ final class Arena {
         this.answers = new Answers(members);
         this.roster = challenge.roster();
         this.rules = challenge.ruleSet();
-        this.reader = readerOf("this network");
+        this.reader = newReader();
         this.transactions = challenge.protocol().with(challenge.planted());
         this.full = new FullNodes(network, new PlanParticipants(this).world(), new Events());
         this.sessions = new AttackerSessions(this);
         this.hires = new Hires(this);
         this.watch = new V3Watch(this);
         this.attacker = new V3Attacker(this);
-        this.floods = new V3Floods(this);
+        this.signer = new MoveSigner(attacker);
+        this.floods = new Floods(attacker);
         this.stewardship = new V3Stewardship(this);
     }
 
-    /** For a network with the challenge's terms and planted flaws. */
-    Reader readerOf(String name) {
+    /** With the challenge's terms and planted flaws. */
+    private Reader newReader() {
         LedgerTerms terms = LedgerTerms.of(rules, List.of());
         for (Flaw flaw : challenge.planted()) {
             terms = flaw.rule().map(terms::without).orElse(terms);
@@ -116,7 +111,7 @@ final class Arena {
         }
         MoneyTerms locks = new MoneyTerms(rules, defences);
         return new Reader(
-                new io.omerta.protocol.v3.statement.Network(members.hash(new Text(name)), locks, terms),
+                new io.omerta.protocol.v3.statement.Network(members.hash(new Text("this network")), locks, terms),
                 members.hasher,
                 members.verifier);
     }
@@ -206,31 +201,18 @@ final class Arena {
             Supplier<List<Statement>> statements,
             Function<Statement, ByteString> encoding) {
         int from = isListed && !roster.admitted().isEmpty() ? nodes() + 1 : nodes();
-        full.at(node, inputs -> {
-            Iterator<Statement> rest = statements.get().iterator();
-            while (rest.hasNext()) {
-                Parcel frame = Frame.telling(members.peer(from), nextMessage(rest, encoding));
-                inputs.accept(new Input.MessageReceived(from, frame));
-            }
-        });
-    }
-
-    private static List<ByteString> nextMessage(Iterator<Statement> rest, Function<Statement, ByteString> encoding) {
-        List<ByteString> message = new ArrayList<>();
-        int bytes = 0;
-        while (rest.hasNext() && message.size() < STATEMENTS_PER_MESSAGE && bytes < MESSAGE_BYTES) {
-            ByteString next = encoding.apply(rest.next());
-            message.add(next);
-            bytes += next.length();
-        }
-        return message;
+        full.at(
+                node,
+                inputs -> Floods.forEachMessage(
+                        statements.get(),
+                        encoding,
+                        message -> inputs.accept(
+                                new Input.MessageReceived(from, Frame.telling(members.peer(from), message)))));
     }
 
     /** Sends a statement to the honest nodes that are online. */
     void publish(Struct statement) {
-        IntStream.range(0, nodes())
-                .filter(this::isOnline)
-                .forEach(node -> attacker.tell(node, attacker.keep(statement)));
+        IntStream.range(0, nodes()).filter(this::isOnline).forEach(node -> attacker.tell(node, signer.keep(statement)));
     }
 
     /** Why a lock does not count in a node's ledger. */

@@ -4,7 +4,6 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
@@ -15,6 +14,7 @@ import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.plan.sign.MoveSigner;
 import io.omerta.sim.network.world.Mishap;
 import io.omerta.sim.network.world.Ruling;
 import io.omerta.sim.network.world.WatchedLedgers;
@@ -43,7 +43,7 @@ final class PlanRun {
     final Arena arena;
     private final Members members;
     final Plan plan;
-    private final Map<String, AttackLock> locks = new LinkedHashMap<>();
+
     final Map<String, Rental> rentals = new LinkedHashMap<>();
     private final Map<String, Move> rentMoves = new LinkedHashMap<>();
     private final List<Hosting> hostings = new ArrayList<>();
@@ -143,7 +143,7 @@ final class PlanRun {
             };
             if (move.kind() == MoveKind.LOCK || move.kind() == MoveKind.RENEW || move.kind() == MoveKind.RENT) {
                 ready.put(move.text("name"), at + 3 * REPLY_SECONDS);
-                lasts = lockSeconds(move);
+                lasts = MoveSigner.lockSeconds(move);
             } else if (move.kind().signsEntry()) {
                 ready.put(move.text("name"), at);
             }
@@ -202,34 +202,8 @@ final class PlanRun {
         return new Immediate(new MoveOutcome(Status.FAILED, reason));
     }
 
-    AttackLock named(String name) {
-        return Objects.requireNonNull(locks.get(name), name);
-    }
-
-    private static long lockSeconds(Move move) {
-        return (move.kind() == MoveKind.RENEW ? 0 : Math.max(0, move.number("starts_in"))) + move.number("for");
-    }
-
-    /** Without an offer, the lock's name keeps it apart from an otherwise equal one. */
-    AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
-        long start = clockSeconds + move.number("starts_in");
-        Struct lock = members.writer(members.peer(move.text("by")))
-                .lock(
-                        ledgerMoves.before(move),
-                        members.peer(move.text("to")),
-                        move.number("amount"),
-                        rateMicros,
-                        start,
-                        clockSeconds
-                                + lockSeconds(move)
-                                + (move.flag("grace") ? arena.challenge.world().graceSeconds() : 0),
-                        List.of(),
-                        start + MoneyTerms.DAY,
-                        List.of(),
-                        offer == null ? members.hash(new Text(move.text("name"))) : offer);
-        AttackLock written = AttackLock.of(members, lock);
-        locks.put(move.text("name"), written);
-        return written;
+    private AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
+        return AttackLock.of(members, arena.signer.lock(move, clockSeconds, rateMicros, offer));
     }
 
     private Supplier<MoveOutcome> rent(Move move, @Nullable Move renewal) {
@@ -246,7 +220,8 @@ final class PlanRun {
             rental.end("the provider's VM is taken");
         } else if (!arena.isOnline(rental.provider)) {
             rental.end("the provider is offline");
-        } else if (!staysOnline(rental.provider, arena.challenge.world().interruptsRentals() ? 0 : lockSeconds(move))) {
+        } else if (!staysOnline(
+                rental.provider, arena.challenge.world().interruptsRentals() ? 0 : MoveSigner.lockSeconds(move))) {
             rental.end("the provider will be offline before the lock ends");
         } else {
             if (current != null && renewal != null) {
@@ -260,7 +235,7 @@ final class PlanRun {
         arena.after(REPLY_SECONDS, "offer", () -> {
             AttackLock lock = write(move, clock, move.number("rate", price), rental.offer());
             rental.paysWith(lock);
-            ledgerMoves.place(move, lock);
+            arena.signer.placeLock(move, lock.signed());
             if (rental.offer() == null) {
                 rental.end("the provider does not answer");
             } else {

@@ -1,10 +1,18 @@
 package io.omerta.sim.network.session.owner;
 
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.sign.MoveSigner;
 import io.omerta.sim.network.world.DutyOrder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -16,6 +24,9 @@ public interface OwnedLedger {
 
     /** All that are members, or have asked to be, in the order of their nodes. */
     List<PeerId> peers();
+
+    /** @throws IllegalArgumentException unless one of the {@link #peers} has that name */
+    PeerId peer(String name);
 
     /** By the node's clock. */
     long clockMillis();
@@ -31,7 +42,19 @@ public interface OwnedLedger {
     /** Whether there is anything to {@linkplain DutyOrder.Show show}. */
     boolean hasSignedForFew();
 
-    void pay(PeerId payee, long micros);
+    /**
+     * What a member's invite says now, as this node would take it.
+     *
+     * @throws IllegalArgumentException if that member would give it none
+     */
+    Choice invite(PeerId member);
+
+    /** What payments under one id carry. */
+    Hash request(String paymentId);
+
+    void order(LedgerCommand.Pay payment);
+
+    void order(PeerCommand.Trust trust);
 
     void setPrice(long hourlyMicros);
 
@@ -43,4 +66,12 @@ public interface OwnedLedger {
     void order(MemberCommand order);
 
     void order(DutyOrder order);
+
+    /**
+     * Makes a flood, or a move that {@link MoveSigner} signs, as this node. The node takes the statement only if it is told too.
+     *
+     * @param known entries of the ledger, by the names that the move may use beside those of earlier moves
+     * @param signed runs unless the move is refused or lost
+     */
+    void make(Move move, Map<String, Candidate> known, Runnable signed);
 }
