@@ -70,9 +70,10 @@ class AgentOrdersIT {
                 "faults=[{type: crash, at: 1 min, duration: 7 min, nodes: [node_2, node_3]}]");
 
         assertEquals(
-                List.of(1, 1, 0, 0),
+                List.of(0, 1, 1, 0, 0),
                 counts(
                         seen,
+                        "books.overturned_by_force",
                         "books.forced_terms",
                         "sessions.completed",
                         "books.not_guaranteed",

@@ -58,6 +58,9 @@ public final class Dossier {
     /** All that have been on an honest node's path. */
     private final Map<Hash, Term> terms = new LinkedHashMap<>();
 
+    /** By term: the honest nodes that have had it on their paths. */
+    private final Map<Hash, BitSet> followers = new LinkedHashMap<>();
+
     /** By term: what the honest steward that proposed it held as decided, and so had to seal. */
     private final Map<Hash, Set<Hash>> toSeal = new LinkedHashMap<>();
 
@@ -114,7 +117,10 @@ public final class Dossier {
         }
         View view = new View(history.offices().present().id(), history.members());
         if (!view.equals(views.put(node, view))) {
-            history.offices().path().forEach(term -> terms.putIfAbsent(term.id(), term));
+            for (Term term : history.offices().path()) {
+                terms.putIfAbsent(term.id(), term);
+                followers.computeIfAbsent(term.id(), first -> new BitSet()).set(node);
+            }
             // Otherwise each of many nodes would read all the admissions with which the network has begun.
             if (history.offices().path().size() > 1) {
                 Judge.decisions(history).forEach(decision -> note(decision, history.offices()));
@@ -189,6 +195,15 @@ public final class Dossier {
      * @param staying the honest nodes whose disks are still there
      */
     public Ruling judge(History agreed, BitSet staying) {
+        return judge(agreed, staying, nodes -> true);
+    }
+
+    /** The same for one of several groups whose owners disagree. Terms that only the other groups have followed are not its concern. */
+    public Ruling judge(History agreed, BitSet staying, BitSet group) {
+        return judge(agreed, staying, group::intersects);
+    }
+
+    private Ruling judge(History agreed, BitSet staying, Predicate<BitSet> concerns) {
         History end = agreed.emptyLike(new HeapStore());
         agreed.forEach(fact -> {
             if (!statements.containsKey(fact.id())) {
@@ -197,16 +212,22 @@ public final class Dossier {
         });
         statements.values().forEach(copies -> end.add(copies.fact()));
         end.offices().path().forEach(term -> terms.putIfAbsent(term.id(), term));
+        Predicate<Hash> isOwn = term ->
+                end.offices().isOnPath(term) || !followers.containsKey(term) || concerns.test(followers.get(term));
+        List<Term> own =
+                terms.values().stream().filter(term -> isOwn.test(term.id())).toList();
         List<Ruling.Overturned> overturned = new ArrayList<>();
         new Judge(end)
-                .overturned(decisions)
+                .overturned(decisions.stream()
+                        .filter(decision -> isOwn.test(decision.term()))
+                        .toList())
                 .forEach((id, cause) -> overturned.add(new Ruling.Overturned(
-                        requireNonNull(end.fact(id)), cause, isPossible(cause, termsThatMatter(cause, id, end)))));
+                        requireNonNull(end.fact(id)), cause, isPossible(cause, termsThatMatter(cause, id, end, own)))));
         return new Ruling(
                 end,
                 overturned,
                 Stream.of(Cause.values())
-                        .filter(cause -> isPossible(cause, terms.values()))
+                        .filter(cause -> isPossible(cause, own))
                         .toList(),
                 statements.values().stream()
                         .anyMatch(copies -> !copies.holders().intersects(staying)),
@@ -218,9 +239,9 @@ public final class Dossier {
      * A decision depends on no steward that was pinned before it. What a steward had to seal depends on no later witnesses, and on a later
      * steward only if that had a seal to cancel.
      */
-    private Collection<Term> termsThatMatter(Cause cause, Hash statement, History end) {
+    private Collection<Term> termsThatMatter(Cause cause, Hash statement, History end, Collection<Term> all) {
         if (cause != Cause.STEWARD) {
-            return termsUntilSealed(statement, end);
+            return termsUntilSealed(statement, end, all);
         }
         boolean lacksSeal = leftUnsealed.contains(statement)
                 && end.fact(statement) instanceof Fact.Candidate
@@ -228,21 +249,21 @@ public final class Dossier {
                         .noneMatch(copies -> copies.fact() instanceof Seal seal
                                 && honestNode.applyAsInt(seal.steward()) >= 0
                                 && seal.ids().contains(statement));
-        return (lacksSeal ? termsUntilSealed(statement, end) : terms.values())
+        return (lacksSeal ? termsUntilSealed(statement, end, all) : all)
                 .stream()
                         .filter(term ->
                                 !pinnedBefore.getOrDefault(statement, List.of()).contains(term))
                         .toList();
     }
 
-    private Collection<Term> termsUntilSealed(Hash statement, History end) {
+    private Collection<Term> termsUntilSealed(Hash statement, History end, Collection<Term> all) {
         List<Term> path = end.offices().path();
         return IntStream.range(1, path.size())
                 .filter(i -> toSeal.containsKey(path.get(i).id())
                         && requireNonNull(toSeal.get(path.get(i).id())).contains(statement))
                 .<Collection<Term>>mapToObj(i -> path.subList(0, i))
                 .findFirst()
-                .orElse(terms.values());
+                .orElse(all);
     }
 
     /** Whether the run has broken the assumption that rules a cause out. */

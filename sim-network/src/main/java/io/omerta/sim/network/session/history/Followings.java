@@ -30,14 +30,13 @@ final class Followings {
         return List.copyOf(groups.values());
     }
 
-    /** A node of the largest group among those that have come furthest: as in attack plans, nobody goes back behind an appointment. */
-    int leader() {
+    /** The group that stands for the network: the largest, and of equal ones the one that has come furthest. */
+    BitSet main() {
         return groups.entrySet().stream()
                 .max(Comparator.<Map.Entry<List<Term>, BitSet>>comparingInt(
-                                group -> group.getKey().size())
-                        .thenComparingInt(group -> group.getValue().cardinality()))
+                                group -> group.getValue().cardinality())
+                        .thenComparingInt(group -> group.getKey().size()))
                 .orElseThrow()
-                .getValue()
-                .nextSetBit(0);
+                .getValue();
     }
 }

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session.history;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.v3.ledger.Audit;
@@ -276,7 +278,7 @@ public final class HistoryAudit {
                 });
     }
 
-    /** Judges firm payments and the providers' losses, once. */
+    /** Judges firm payments and the providers' losses, once. Each node is judged by the appointments that it follows. */
     public void end(long nowNanos) {
         BitSet honest = new BitSet();
         IntStream.range(0, nodes.count())
@@ -285,15 +287,25 @@ public final class HistoryAudit {
         if (honest.isEmpty()) {
             return;
         }
-        Ruling found = dossier.judge(history(new Followings(honest, this::history).leader()), honest);
-        ruling = found;
+        Followings followings = new Followings(honest, this::history);
+        Map<Integer, Ruling> rulings = new TreeMap<>();
+        List<String> violations = new ArrayList<>();
+        for (BitSet group : followings.groups()) {
+            Ruling found = dossier.judge(history(group.nextSetBit(0)), honest, group);
+            group.stream().forEach(node -> rulings.put(node, found));
+            violations.addAll(found.violations().stream()
+                    .filter(violation -> !violations.contains(violation))
+                    .toList());
+        }
+        ruling = rulings.get(followings.main().nextSetBit(0));
         Map<Integer, List<Earnings.Sale>> sales = earnings.all().stream()
                 .collect(Collectors.groupingBy(Earnings.Sale::provider, TreeMap::new, Collectors.toList()));
         for (int node = 0; node < nodes.count(); node++) {
             if (nodes.ledger(node).isPresent()) {
                 Set<Hash> lost = lostWithDisk.getOrDefault(node, Collections.emptySortedSet());
                 Set<Hash> unjudged = hasRecovered(node, lost) ? Collections.emptySortedSet() : lost;
-                Map<Hash, Long> excused = judgeFirmPayments(node, unjudged, found, nowNanos);
+                Map<Hash, Long> excused =
+                        judgeFirmPayments(node, unjudged, requireNonNull(rulings.get(node)), nowNanos);
                 List<Earnings.Sale> earlier = new ArrayList<>();
                 for (List<Earnings.Sale> ofOneDisk : byDisk(node, sales.getOrDefault(node, List.of()), unjudged)) {
                     judgeLosses(node, ofOneDisk, earlier, lost, excused, nowNanos);
@@ -306,7 +318,7 @@ public final class HistoryAudit {
                 }
             }
         }
-        found.violations().forEach(violation -> firmness.expect(false, nowNanos, () -> violation));
+        violations.forEach(violation -> firmness.expect(false, nowNanos, () -> violation));
     }
 
     /** Whether a node has regained all of its lost statements that an honest node holds. Until then its ledger proves no loss. */
