@@ -135,31 +135,33 @@ final class Indices {
 
     private void correlate(Response response, double[] outputs) {
         List<double[]> places = sensitivity.points();
+        List<double[]> columns = IntStream.range(0, sensitivity.factors().size())
+                .mapToObj(at -> places.stream()
+                        .mapToDouble(place -> sensitivity.factors().get(at).rank(place[at]))
+                        .toArray())
+                .toList();
         Index rank = index(
-                "spearman",
-                "rank correlation",
-                IntStream.range(0, sensitivity.factors().size()).boxed().toList(),
-                at -> RankCorrelation.of(
-                        places.stream()
-                                .mapToDouble(
-                                        place -> sensitivity.factors().get(at).rank(place[at]))
-                                .toArray(),
-                        outputs,
-                        scenario.confidence()));
+                "prcc",
+                "partial rank correlation",
+                IntStream.range(0, columns.size()).boxed().toList(),
+                at -> {
+                    List<double[]> others = new ArrayList<>(columns);
+                    return RankCorrelation.partial(others.remove((int) at), outputs, others, scenario.confidence());
+                });
         int[] order = descending(rank);
         String caption =
-                "Spearman's coefficient with its confidence interval: 1 if the metric always rises with the factor, -1 if it always falls. Listed values count in their order. An effect that rises and falls does not show.";
+                "The rank correlation that is left once the other factors are accounted for (PRCC), with its confidence interval: 1 if the metric always rises with the factor, -1 if it always falls. Listed values count in their order. An effect that rises and falls does not show.";
         table(
                 "correlation",
                 response,
-                "Rank correlation of " + response.name() + " with each factor",
+                "Partial rank correlation of " + response.name() + " with each factor",
                 caption,
                 order,
                 List.of(rank));
         bars(
-                response.name() + ": rank correlation with each factor" + among(response),
+                response.name() + ": partial rank correlation with each factor" + among(response),
                 caption,
-                "rank correlation",
+                "partial rank correlation",
                 order,
                 List.of(rank));
     }
