@@ -1,16 +1,16 @@
 package io.omerta.scenarios.owner;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Dialogue;
+import io.omerta.scenarios.asking.Unusable;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.DecisionRequest;
 import io.omerta.sim.agents.decision.Domain;
 import io.omerta.sim.agents.decision.LedgerView;
 import io.omerta.sim.agents.decision.LegalAction;
-import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.Observation;
 import io.omerta.sim.agents.decision.Observation.Occasion;
 import io.omerta.sim.agents.llm.Json;
@@ -22,13 +22,11 @@ import java.util.TreeMap;
 /** The lines of docs/llm-agents.md: a request as a program reads it, and its answer as a decision. Amounts are micro-credits. */
 final class DecisionJson {
 
-    static final String NOTES = "notes";
-
     private static final String DO = "do";
     private static final String WITH = "with";
     private static final String AFTER = "after_seconds";
-    private static final List<String> KEYS = List.of(DO, WITH, AFTER, NOTES);
-    private static final int NOTES_MAX = 10_000;
+    private static final List<String> KEYS = List.of(DO, WITH, AFTER, Dialogue.NOTES);
+
     private static final int QUOTED_MAX = 60;
     /** A year. */
     private static final long DELAY_SECONDS_MAX = 31_536_000;
@@ -146,50 +144,42 @@ final class DecisionJson {
         };
     }
 
-    /** @throws NoDecisionException if the line is no object that names an action */
-    static JsonNode answer(String line) {
-        JsonNode answer;
-        try {
-            answer = Json.read(line);
-        } catch (JsonProcessingException notJson) {
-            throw new NoDecisionException("the program's line is not JSON: " + PeerText.plain(line, QUOTED_MAX)
-                    + "; print everything but the answer to standard error");
-        }
-        if (!answer.path(DO).isTextual()) {
-            throw new NoDecisionException("the program's answer names no action: " + PeerText.plain(line, QUOTED_MAX)
-                    + "; to do nothing, answer {\"do\": \"wait\"}");
-        }
-        return answer;
+    static boolean namesAction(JsonNode answer) {
+        return answer.path(DO).isTextual();
     }
 
     /**
-     * The decision that an {@link #answer} is. It need not be a legal one.
+     * The decision that an answer is. It need not be a legal one.
      *
-     * @throws NoDecisionException if it has another form
+     * @throws Unusable if it has another form
      */
-    static Decision decision(JsonNode answer) {
+    static Decision decision(JsonNode answer) throws Unusable {
+        if (!namesAction(answer)) {
+            throw new Unusable("the program's answer names no action: " + PeerText.plain(answer.toString(), QUOTED_MAX)
+                    + "; to do nothing, answer {\"do\": \"wait\"}");
+        }
         for (Map.Entry<String, JsonNode> field : answer.properties()) {
             if (!KEYS.contains(field.getKey())) {
-                throw new NoDecisionException("an answer has no key \"" + PeerText.plain(field.getKey(), QUOTED_MAX)
+                throw new Unusable("an answer has no key \"" + PeerText.plain(field.getKey(), QUOTED_MAX)
                         + "\"; it has " + String.join(", ", KEYS));
             }
         }
         if (answer.has(WITH) && !answer.get(WITH).isObject()) {
-            throw new NoDecisionException("\"with\" must be an object of arguments by name");
+            throw new Unusable("\"with\" must be an object of arguments by name");
         }
         JsonNode after = answer.path(AFTER);
         if (answer.has(AFTER)
                 && !(after.isNumber() && after.asDouble() >= 0 && after.asDouble() <= DELAY_SECONDS_MAX)) {
-            throw new NoDecisionException(AFTER + " must be a number from 0 to " + DELAY_SECONDS_MAX);
+            throw new Unusable(AFTER + " must be a number from 0 to " + DELAY_SECONDS_MAX);
         }
         Map<String, Argument> arguments = new TreeMap<>();
-        answer.path(WITH)
-                .properties()
-                .forEach(given -> arguments.put(given.getKey(), argument(given.getKey(), given.getValue())));
+        for (Map.Entry<String, JsonNode> given : answer.path(WITH).properties()) {
+            arguments.put(given.getKey(), argument(given.getKey(), given.getValue()));
+        }
         return new Decision(answer.path(DO).asText(), arguments, Math.round(after.asDouble() * 1e9));
     }
 
-    private static Argument argument(String name, JsonNode value) {
+    private static Argument argument(String name, JsonNode value) throws Unusable {
         if (value.isBoolean()) {
             return new Argument.Truth(value.asBoolean());
         } else if (value.isTextual()) {
@@ -197,18 +187,8 @@ final class DecisionJson {
         } else if (value.canConvertToExactIntegral() && value.canConvertToLong()) {
             return new Argument.Whole(value.asLong());
         }
-        throw new NoDecisionException(
+        throw new Unusable(
                 "with." + PeerText.plain(name, QUOTED_MAX) + " must be a whole number, a text, true or false, but is "
                         + PeerText.plain(value.toString(), QUOTED_MAX) + "; amounts are micro-credits");
-    }
-
-    /** @param before stay if the answer has none */
-    static String notes(JsonNode answer, String before) {
-        JsonNode given = answer.path(NOTES);
-        String text = given.asText();
-        if (!given.isMissingNode() && !(given.isTextual() && text.codePointCount(0, text.length()) <= NOTES_MAX)) {
-            throw new NoDecisionException("notes must be a text of at most " + NOTES_MAX + " characters");
-        }
-        return given.isMissingNode() ? before : text;
     }
 }

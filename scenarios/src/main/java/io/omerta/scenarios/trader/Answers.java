@@ -2,6 +2,9 @@ package io.omerta.scenarios.trader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Dialogue;
+import io.omerta.scenarios.asking.Planner;
+import io.omerta.scenarios.asking.Unusable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,10 +14,7 @@ import java.util.List;
  * @param <T> what it sets
  */
 final class Answers<T> {
-    static final String NOTES = "notes";
-
-    /** After so many late answers and no other, a run does not wait out the timeout of each further decision. */
-    private static final int SILENCES_MAX = 3;
+    static final String NOTES = Dialogue.NOTES;
 
     /**
      * What holds from a day on.
@@ -32,14 +32,13 @@ final class Answers<T> {
     final List<Decision<T>> decisions = new ArrayList<>();
 
     private final Reader<T> reader;
+    private final Dialogue dialogue;
     private Decision<T> latest;
-
-    /** In a row, from the first decision. */
-    private int lateAnswers;
 
     Answers(Planner planner, T first, Reader<T> reader) {
         this.planner = planner;
         this.reader = reader;
+        this.dialogue = new Dialogue(planner, Dialogue.Patience.FIRST_ANSWERS);
         this.latest = new Decision<>(0, first, "", "");
     }
 
@@ -53,41 +52,22 @@ final class Answers<T> {
                 .toList();
     }
 
-    /** @param situation gets the latest notes and problem */
     void ask(int day, ObjectNode situation) {
-        latest = decide(day, situation.put(NOTES, latest.notes()).put("problem", latest.problem()));
+        T settings = latest.settings();
+        try {
+            settings = dialogue.ask(situation, this::read);
+        } catch (Unusable unusable) {
+            planner.rejected();
+        }
+        latest = new Decision<>(day, settings, dialogue.notes(), dialogue.problem());
         decisions.add(latest);
     }
 
-    private Decision<T> decide(int day, ObjectNode situation) {
-        if (lateAnswers == SILENCES_MAX) {
-            return new Decision<>(
-                    day, latest.settings(), "", "not asked, since its first " + SILENCES_MAX + " answers were late");
+    private T read(JsonNode answer) throws Unusable {
+        T settings = reader.read(answer, latest.settings());
+        if (answer.size() == (answer.has(NOTES) ? 1 : 0)) {
+            throw new Unusable("the answer sets nothing; to keep the strategy, answer with it");
         }
-        try {
-            JsonNode answer = planner.answer(situation);
-            T settings = reader.read(answer, latest.settings());
-            if (answer.size() == (answer.has(NOTES) ? 1 : 0)) {
-                throw new StrategyJson.Illegal("the answer sets nothing; to keep the strategy, answer with it");
-            }
-            return new Decision<>(day, settings, notes(answer.path(NOTES)), "");
-        } catch (StrategyJson.Illegal unusable) {
-            if (planner.wasLate() && lateAnswers == decisions.size()) {
-                lateAnswers++;
-            }
-            planner.rejected();
-            return new Decision<>(day, latest.settings(), latest.notes(), String.valueOf(unusable.getMessage()));
-        }
-    }
-
-    private String notes(JsonNode given) throws StrategyJson.Illegal {
-        if (given.isMissingNode()) {
-            return latest.notes();
-        }
-        String text = given.asText();
-        if (!given.isTextual() || text.codePointCount(0, text.length()) > planner.notesMax()) {
-            throw new StrategyJson.Illegal("notes must be a text of at most " + planner.notesMax() + " characters");
-        }
-        return text;
+        return settings;
     }
 }

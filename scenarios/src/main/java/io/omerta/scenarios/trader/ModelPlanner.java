@@ -2,6 +2,8 @@ package io.omerta.scenarios.trader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Planner;
+import io.omerta.scenarios.asking.Unusable;
 import io.omerta.sim.agents.llm.ChatPort;
 import io.omerta.sim.agents.llm.ChatReply;
 import io.omerta.sim.agents.llm.ChatRequest;
@@ -64,9 +66,9 @@ final class ModelPlanner implements Planner {
     }
 
     @Override
-    public JsonNode answer(ObjectNode situation) throws StrategyJson.Illegal {
+    public JsonNode answer(ObjectNode situation) throws Unusable {
         if (model == null) {
-            throw new StrategyJson.Illegal(
+            throw new Unusable(
                     "no model is asked; add \"agents: {conversations: {mode: record, cassette: FILE.jsonl}}\"");
         }
         ChatReply reply = model.ask(
@@ -74,7 +76,7 @@ final class ModelPlanner implements Planner {
                 new ChatRequest(mind.settings(), system, situation.toString(), List.of(tool)));
         wasLate = reply.ending() == ChatReply.Ending.LATE;
         if (reply.ending() != ChatReply.Ending.CHOSE) {
-            throw new StrategyJson.Illegal("the model " + reply.ending().words());
+            throw new Unusable("the model " + reply.ending().words());
         }
         return reply.arguments();
     }

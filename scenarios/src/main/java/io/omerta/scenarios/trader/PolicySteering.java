@@ -6,6 +6,7 @@ import io.omerta.protocol.money.PolicyNote.Cause;
 import io.omerta.protocol.v3.node.MonetaryPolicy;
 import io.omerta.protocol.v3.node.MonetaryPolicy.Reading;
 import io.omerta.protocol.v3.node.MonetaryPolicy.Stance;
+import io.omerta.scenarios.asking.Planner;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.economics.nodes.api.PolicyMaker;

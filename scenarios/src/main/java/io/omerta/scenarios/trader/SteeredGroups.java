@@ -2,10 +2,13 @@ package io.omerta.scenarios.trader;
 
 import io.omerta.protocol.rules.Ruled;
 import io.omerta.protocol.v3.node.MonetaryPolicy;
+import io.omerta.scenarios.asking.Planner;
+import io.omerta.scenarios.asking.ProgramPlanner;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramCommand;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.agents.node.AgentSpec;
@@ -113,7 +116,7 @@ public final class SteeredGroups implements AutoCloseable {
 
     private Planner planner(ProgramCommand program, String name, RandomStreams streams) {
         long seed = streams.stream("economy.program." + name).nextInt(Integer.MAX_VALUE);
-        return new ProgramPlanner(program, name, seed, () -> showsErrors);
+        return new ProgramPlanner(program, "decide", Json.object().put("group", name), seed, () -> showsErrors);
     }
 
     private PolicyMaker policy(SteeredPolicy maker, MonetaryPolicy bounds, Planner planner) {

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.trader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Planner;
 import io.omerta.sim.economics.nodes.api.Member;
 import io.omerta.sim.economics.nodes.api.Roster;
 import io.omerta.sim.economics.nodes.api.Strategy;

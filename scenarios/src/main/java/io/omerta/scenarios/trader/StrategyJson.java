@@ -3,6 +3,7 @@ package io.omerta.scenarios.trader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Unusable;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
@@ -21,7 +22,7 @@ public final class StrategyJson {
     private static final int QUOTED_MAX = 40;
 
     /** The message says what is wrong and what is allowed. */
-    public static final class Illegal extends Exception {
+    public static final class Illegal extends Unusable {
         private static final long serialVersionUID = 1;
 
         public Illegal(String message) {

@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.scenarios.asking.Dialogue;
+import io.omerta.scenarios.asking.Planner;
+import io.omerta.scenarios.asking.ProgramPlanner;
+import io.omerta.scenarios.asking.Unusable;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
-import io.omerta.sim.agents.decision.NoDecisionException;
+import io.omerta.sim.agents.llm.Json;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -19,14 +24,28 @@ class DecisionJsonTest {
     private static final String ANSWER =
             "{\"do\": \"admit\", \"with\": {\"member\": \"node_6\", \"with_grant\": false, \"amount\": 2e6}, \"after_seconds\": 1.5, \"notes\": \"n\"}";
 
-    private static Decision read(String line) {
-        JsonNode answer = DecisionJson.answer(line);
-        DecisionJson.notes(answer, "");
-        return DecisionJson.decision(answer);
+    private static Decision read(String line) throws Unusable {
+        Planner planner = new Planner() {
+            @Override
+            public JsonNode answer(ObjectNode situation) throws Unusable {
+                return ProgramPlanner.read(line);
+            }
+
+            @Override
+            public boolean wasLate() {
+                return false;
+            }
+
+            @Override
+            public int notesMax() {
+                return 10;
+            }
+        };
+        return new Dialogue(planner, Dialogue.Patience.IN_A_ROW).ask(Json.object(), DecisionJson::decision);
     }
 
     @Test
-    void anAnswerIsADecision() {
+    void anAnswerIsADecision() throws Unusable {
         assertEquals(
                 new Decision(
                         "admit",
@@ -53,8 +72,8 @@ class DecisionJsonTest {
             {"do": "wait", "notes": 3}               | notes must be a text
             """)
     void anotherFormIsRefusedWithTheReason(String line, String reason) {
-        String message = String.valueOf(
-                assertThrows(NoDecisionException.class, () -> read(line)).getMessage());
+        String message =
+                String.valueOf(assertThrows(Unusable.class, () -> read(line)).getMessage());
 
         assertTrue(message.contains(reason), message);
     }
@@ -70,7 +89,7 @@ class DecisionJsonTest {
             line.replace(at, at + random.nextInt(4), String.valueOf(letters.charAt(random.nextInt(letters.length()))));
             try {
                 assertTrue(read(line.toString()).delayNanos() >= 0, line::toString);
-            } catch (NoDecisionException expected) {
+            } catch (Unusable expected) {
                 refused++;
             }
         }

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.trader;
+package io.omerta.scenarios.asking;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,8 +10,8 @@ import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.PeerText;
 import java.util.function.BooleanSupplier;
 
-/** Asks a program for each strategy. */
-final class ProgramPlanner implements Planner {
+/** Asks a program for each answer. The process starts with the first. */
+public final class ProgramPlanner implements Planner {
     private static final int VERSION = 1;
     private static final int NOTES_MAX = 10_000;
     private static final int QUOTED_MAX = 60;
@@ -20,29 +20,44 @@ final class ProgramPlanner implements Planner {
     private final ObjectNode heading;
     private boolean isOutOfStep;
 
-    /** @param seed for the program's own random draws */
-    ProgramPlanner(ProgramCommand program, String group, long seed, BooleanSupplier showsErrors) {
+    /**
+     * @param event what kind of question it gets
+     * @param names the further keys of every question
+     * @param seed for the program's own random draws
+     */
+    public ProgramPlanner(
+            ProgramCommand program, String event, ObjectNode names, long seed, BooleanSupplier showsErrors) {
         this.questions = new Questions(program, showsErrors);
         this.heading = Json.object()
-                .put("event", "decide")
+                .put("event", event)
                 .put("version", VERSION)
-                .put("group", group)
+                .<ObjectNode>setAll(names)
                 .put("seed", seed)
                 .putRawValue("settings", new RawValue(program.settingsJson()));
     }
 
     @Override
-    public JsonNode answer(ObjectNode situation) throws StrategyJson.Illegal {
+    public JsonNode answer(ObjectNode situation) throws Unusable {
         String line;
         try {
             line = questions.ask(heading.deepCopy().setAll(situation).toString());
         } catch (Questions.Unanswered failure) {
-            throw new StrategyJson.Illegal(String.valueOf(failure.getMessage()));
+            throw new Unusable(String.valueOf(failure.getMessage()));
         }
+        try {
+            return read(line);
+        } catch (Unusable notJson) {
+            rejected();
+            throw notJson;
+        }
+    }
+
+    /** The answer that a program's line is. */
+    public static JsonNode read(String line) throws Unusable {
         try {
             return Json.read(line);
         } catch (JsonProcessingException notJson) {
-            throw new StrategyJson.Illegal("the program's line is not JSON: " + PeerText.plain(line, QUOTED_MAX)
+            throw new Unusable("the program's line is not JSON: " + PeerText.plain(line, QUOTED_MAX)
                     + "; print everything but the answer to standard error");
         }
     }

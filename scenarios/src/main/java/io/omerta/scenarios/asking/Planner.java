@@ -1,17 +1,17 @@
-package io.omerta.scenarios.trader;
+package io.omerta.scenarios.asking;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** The model or program of one group, or of the monetary policy, in one replication. */
-interface Planner extends AutoCloseable {
+/** The model or program of one agent, one group or the monetary policy, in one replication. */
+public interface Planner extends AutoCloseable {
     /**
      * Its answer, which nobody has checked.
      *
-     * @param situation the figures, with the present strategy and its notes
-     * @throws StrategyJson.Illegal if there is none in time, or it is not JSON
+     * @param situation all that it is told
+     * @throws Unusable if there is none in time, or it is not JSON
      */
-    JsonNode answer(ObjectNode situation) throws StrategyJson.Illegal;
+    JsonNode answer(ObjectNode situation) throws Unusable;
 
     /** Whether the last answer missed its timeout. */
     boolean wasLate();
