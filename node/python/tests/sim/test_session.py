@@ -39,6 +39,15 @@ def is_running(pid):
         return False
 
 
+def test_a_session_that_keeps_rentals_still_sweeps(tmp_path):
+    with sim.Session(rentals=True, quiet=True, out=tmp_path) as keeping:
+        sweep = keeping.sweep(MARKET | {"sweep": {"axes": [{"key": AVAILABLE, "values": [0.5, 0.9]}]}})
+        run = keeping.run(MARKET)
+
+    assert set(sweep.table("members")["point"]) == {0, 1}
+    assert len(run.table("rentals")) > 0
+
+
 def test_one_process_gives_the_results_of_separate_runs_and_outlives_a_failing_trial(session):
     session.trial(MARKET, set={AVAILABLE: 0.2})
     first = processes(session)
