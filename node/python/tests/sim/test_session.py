@@ -44,7 +44,7 @@ def test_a_session_that_keeps_rentals_still_sweeps(tmp_path):
         sweep = keeping.sweep(MARKET | {"sweep": {"axes": [{"key": AVAILABLE, "values": [0.5, 0.9]}]}})
         run = keeping.run(MARKET)
 
-    assert set(sweep.table("members")["point"]) == {0, 1}
+    assert len(sweep.table("members")) == 2 * len(run.table("members")) > 0
     assert len(run.table("rentals")) > 0
 
 

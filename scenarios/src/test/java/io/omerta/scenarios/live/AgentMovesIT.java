@@ -98,10 +98,10 @@ class AgentMovesIT {
                 + "}, at: 1 min}, {do: ready, in_state: 01@2.Provider.STARTING}";
         String consumer =
                 "{do: lock, with: {provider: node_5, amount: 1 cr}, at: 10 min}, {do: stop, with: {reason: DONE}, at: 20 min}, "
-                        + "{do: move_pay, with: {name: a, to: node_4, amount: 99.9 cr}, at: 30 min}";
+                        + "{do: move_pay, with: {name: a, to: node_6, amount: 99.9 cr}, at: 30 min}";
         RunOutcome outcome = run(
                 agent("node_5", provider, "may: {actions: [order_trust, ready]}") + ", "
-                        + agent("node_1, node_2, node_3", "{do: withhold, at: 1 min}", "") + ", "
+                        + agent("node_0, node_1, node_2, node_3", "{do: withhold, at: 1 min}", "") + ", "
                         + agent("node_4", consumer, "fallback: wait, may: {actions: [lock, stop, move_pay]}"),
                 "rules={member_trust: 0 s, allowance_share: 0, allowance_min: 0 s}",
                 "workload.metered.dealt=0 cr",
