@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The kernel that runs everything: primitive events in pooled cells, a queue of two longs an event. */
@@ -197,6 +198,7 @@ public final class PrimitiveKernel implements EventKernel {
         }
     }
 
+    @API(status = API.Status.INTERNAL)
     @Override
     public void preview(NextEventVisitor visitor) {
         int count = 0;

@@ -3,7 +3,6 @@ package io.omerta.sim.network;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.Conditions;
 import java.util.function.IntToLongFunction;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * as a fault. It shows nothing while a fault or a search may react to steps. What nodes do to themselves is left to the caller: they may
  * start or cancel timers, flush, or become busy.
  */
-@API(status = API.Status.INTERNAL)
 public final class Lookahead {
     /** Sees the steps in their order. Each method returns whether to show another. */
     public interface Visitor {
