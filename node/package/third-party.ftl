@@ -8,6 +8,7 @@
   "net.fornwall": "Copyright (c) 2016-2019 Fredrik Fornwall",
   "nl.tudelft.simulation": "Copyright (c) 2002-2025 Delft University of Technology. All rights reserved.",
   "org.apfloat": "Copyright (c) 2002-2021 Mikko Tommila",
+  "org.conscrypt": "Copyright 2016 The Android Open Source Project. Contains modified parts of Netty and Apache Harmony; BoringSSL (Apache-2.0), Copyright The BoringSSL Authors and The OpenSSL Project Authors; and Fiat Cryptography (Apache-2.0), Copyright 2015-2020 the fiat-crypto authors.",
   "org.djutils": "Copyright (c) 2002-2025 Delft University of Technology. All rights reserved.",
   "org.rocksdb": "Offered under either licence, and used under Apache-2.0. Copyright (c) 2011-present, Facebook, Inc. Changed: only the native code for Linux and macOS on amd64 and arm64 is kept. Contains LevelDB (BSD-3-Clause), Copyright (c) 2011 The LevelDB Authors; Snappy (BSD-3-Clause), Copyright 2011, Google Inc.; xxHash (BSD-2-Clause), Copyright (C) 2012-2021 Yann Collet; LZ4 (BSD-2-Clause), Copyright (c) 2011-2020, Yann Collet; Zstandard (BSD-3-Clause), Copyright (c) Meta Platforms, Inc. and affiliates; the range locks of PerconaFT (Apache-2.0), Copyright (c) 2006, 2015, Percona and/or its affiliates; zlib, Copyright 1995-2026 Jean-loup Gailly and Mark Adler; bzip2, Copyright (C) 1996-2019 Julian R Seward. All rights reserved."
 }/>

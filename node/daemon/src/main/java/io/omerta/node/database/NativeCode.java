@@ -10,21 +10,27 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /** Loads RocksDB. Left to itself, it would leave 15 MB in the temporary folder whenever a node is killed. */
-final class NativeCode {
+public final class NativeCode {
     private static boolean isLoaded;
+    private static boolean needsFallback;
 
     private NativeCode() {}
 
-    /** @param fallback is used if the temporary folder is full, or holds no programs */
-    static synchronized void load(Path fallback) {
+    /**
+     * @param fallback is used if the temporary folder is full, or holds no programs
+     * @return whichever of the two other native code can be unpacked into
+     */
+    public static synchronized Path load(Path fallback) {
         String reason = "";
-        for (Path parent : List.of(Path.of(System.getProperty("java.io.tmpdir")), fallback)) {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        for (Path parent : List.of(temporary, fallback)) {
             try {
                 if (!isLoaded) {
                     unpackAndLoad(Files.createTempDirectory(parent, "omerta-rocksdb-"));
                     isLoaded = true;
+                    needsFallback = !parent.equals(temporary);
                 }
-                return;
+                return needsFallback ? fallback : temporary;
             } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
                 reason = e.toString();
             }

@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
@@ -27,6 +28,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.peer.PeerObserver;
@@ -427,8 +429,20 @@ public record NodeFolder(Path root) {
         return ChainFile.read(chain(), identity.peerId(), new SegmentVerifier(identity.hasher(), identity.verifier()));
     }
 
-    /** Who a node is in the protocol. */
+    /** Who a node is in the protocol, for work with few signatures. */
     static NodeIdentity inProtocol(Signer signer) {
+        return inProtocol(signer, new Ed25519Verifier(KEYS_MAX));
+    }
+
+    /** The verifier of the node's peer, which takes all statements. */
+    Verifier verifier(NodeConfig config) {
+        return switch (config.get(ConfigKey.SIGNATURES)) {
+            case NATIVE -> new NativeVerifier(root, KEYS_MAX);
+            case JAVA -> new Ed25519Verifier(KEYS_MAX);
+        };
+    }
+
+    static NodeIdentity inProtocol(Signer signer, Verifier verifier) {
         Hasher hasher = new Sha256Hasher();
         // Nobody else can make this signature, and the node makes the same one after a restart.
         Hash secret = hasher.hash(SECRET, signer.sign(hasher.hash(SECRET, new Text("secret"))));
@@ -436,7 +450,7 @@ public record NodeFolder(Path root) {
         return new NodeIdentity(
                 own,
                 hasher,
-                new CachingVerifier(own.before(new Ed25519Verifier(KEYS_MAX)), SIGNATURES_MAX),
+                new CachingVerifier(own.before(verifier), SIGNATURES_MAX),
                 ByteString.of(secret.toByteArray()));
     }
 

@@ -21,7 +21,7 @@ final class PeerSetup {
 
     /** What the peer of a folder is, as it runs and as it is replayed. */
     static LivePeer.Self self(NodeFolder folder, Identity identity, NodeConfig config) {
-        var inProtocol = NodeFolder.inProtocol(identity.signer());
+        var inProtocol = NodeFolder.inProtocol(identity.signer(), folder.verifier(config));
         NetworkTerms terms = folder.networkTerms();
         return new LivePeer.Self(
                 inProtocol,

@@ -26,6 +26,11 @@ public final class Ed25519Verifier implements Verifier {
         this.keys = new RecentlyUsed<>(keysMax);
     }
 
+    /** Whether any signature under this key can be true. */
+    public static boolean isKey(PeerId id) {
+        return Ed25519.validatePublicKeyFull(id.toByteArray(), 0);
+    }
+
     @Override
     public boolean verify(PeerId signer, Hash message, Signature signature) {
         return verify(signer, message.toByteArray(), signature);
