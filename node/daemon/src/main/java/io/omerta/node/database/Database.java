@@ -35,6 +35,8 @@ import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteBatchInterface;
+import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -147,7 +149,7 @@ final class Database implements AutoCloseable {
     }
 
     byte @Nullable [] get(byte[] key) {
-        return call(() -> rocks.get(key));
+        return call(rocks -> rocks.get(key));
     }
 
     /** @param prefix ends with a byte below 127 */
@@ -157,10 +159,9 @@ final class Database implements AutoCloseable {
 
     /** Visits the rows whose keys have a prefix, in their order, from a key on. */
     void scan(byte[] prefix, byte[] from, BiConsumer<byte[], byte[]> action) {
-        byte[] end = prefix.clone();
-        end[end.length - 1]++;
-        run(() -> {
-            try (Slice bound = new Slice(end);
+
+        run(rocks -> {
+            try (Slice bound = new Slice(Keys.end(prefix));
                     ReadOptions options = new ReadOptions().setFillCache(false).setIterateUpperBound(bound);
                     RocksIterator rows = rocks.newIterator(options)) {
                 for (rows.seek(from); rows.isValid(); rows.next()) {
@@ -173,27 +174,35 @@ final class Database implements AutoCloseable {
 
     /** The changes survive the end of the process at once, and a power failure after {@link #sync}. */
     void write(Changes changes) {
-        run(() -> {
+        run(rocks -> {
             try (WriteBatch batch = new WriteBatch()) {
-                for (Changes.Change change : changes.all()) {
-                    if (change.value() == null) {
-                        batch.delete(change.key());
-                    } else {
-                        batch.put(change.key(), change.value());
-                    }
-                }
+                fill(batch, changes);
                 rocks.write(unsynced, batch);
             }
         });
     }
 
+    void write(WriteBatchWithIndex batch) {
+        run(rocks -> rocks.write(unsynced, batch));
+    }
+
+    static void fill(WriteBatchInterface batch, Changes changes) throws RocksDBException {
+        for (Changes.Change change : changes.all()) {
+            if (change.value() == null) {
+                batch.delete(change.key());
+            } else {
+                batch.put(change.key(), change.value());
+            }
+        }
+    }
+
     void sync() {
-        run(rocks::syncWal);
+        run(RocksDB::syncWal);
     }
 
     /** Reads every block. The library's own check opens the files again, which a writer may have replaced by then. */
     void verify() {
-        run(() -> {
+        run(rocks -> {
             try (ReadOptions options = new ReadOptions().setFillCache(false);
                     RocksIterator rows = rocks.newIterator(options)) {
                 for (rows.seekToFirst(); rows.isValid(); ) {
@@ -206,7 +215,7 @@ final class Database implements AutoCloseable {
 
     /** Makes a copy in a new folder, with hard links where it can. */
     void copyTo(Path other) {
-        run(() -> {
+        run(rocks -> {
             try (Checkpoint checkpoint = Checkpoint.create(rocks);
                     NativePath copy = new NativePath(other)) {
                 checkpoint.createCheckpoint(copy.text());
@@ -249,26 +258,26 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private interface Call<T extends @Nullable Object> {
-        T get() throws RocksDBException;
+    interface Call<T extends @Nullable Object> {
+        T on(RocksDB rocks) throws RocksDBException;
     }
 
-    private interface Step {
-        void run() throws RocksDBException;
+    interface Step {
+        void on(RocksDB rocks) throws RocksDBException;
     }
 
-    private void run(Step step) {
-        Boolean unused = call(() -> {
-            step.run();
+    void run(Step step) {
+        Boolean unused = call(rocks -> {
+            step.on(rocks);
             return true;
         });
     }
 
-    private <T extends @Nullable Object> T call(Call<T> call) {
+    <T extends @Nullable Object> T call(Call<T> call) {
         use.readLock().lock();
         try {
             requireUsable();
-            return call.get();
+            return call.on(rocks);
         } catch (RocksDBException e) {
             throw fail(e);
         } finally {

@@ -19,21 +19,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's store, in the folder {@code history}. Changes stay in the heap until they are committed, all together. A running node
+ * A node's store, in the folder {@code history}. Changes stay in memory until they are committed, all together. A running node
  * commits through a {@link JointJournal}. For one thread at a time; every failure is a {@link JournalException}.
  *
  * <p>The database cannot tell a log that was cut short from one that a crash has torn. So a mark outside its folder says how many
  * commits have certainly reached the disk.
  */
 public final class DiskStore implements Store, AutoCloseable {
-    /** Format 2 adds the sum of the income that is not firm, 3 the terms of office, and 4 batches. An earlier program would let them go stale. */
-    static final long FORMAT = 4;
+    /**
+     * Format 2 adds the sum of the income that is not firm, 3 the terms of office, 4 batches, 5 the notes of the monetary policy, and 6
+     * the indices of backlogs. An earlier program would let them go stale.
+     */
+    static final long FORMAT = 6;
 
     private static final String FOLDER = "history";
     static final String MARK = "journal.history";
+    private static final String EXTENTS = "backlogs";
     private static final int READ_ATTEMPTS = 20;
 
     private final Database database;
+    private final Draft draft;
     private final @Nullable SyncedMark mark;
     private final RowCache cache = new RowCache();
     private final Map<String, Object> tables = new LinkedHashMap<>();
@@ -48,6 +53,7 @@ public final class DiskStore implements Store, AutoCloseable {
     /** @param syncedCommits how many it must have */
     private DiskStore(Database database, @Nullable SyncedMark mark, long syncedCommits) {
         this.database = database;
+        this.draft = new Draft(database);
         this.mark = mark;
         byte[] format = database.get(Keys.FORMAT);
         byte[] count = database.get(Keys.COMMITS);
@@ -175,10 +181,33 @@ public final class DiskStore implements Store, AutoCloseable {
     public <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows) {
         return table(name, () -> {
             StoredShape shape = new StoredShape(database, name, keys, Keys.ofHistory(name), value -> 0);
-            DiskTable<K, V> table = new DiskTable<>(database, cache, name, keys, shape.open(rows, descriptions));
-            sections.add(table);
-            return table;
+            Codec<V> stored = shape.open(rows, descriptions);
+            return section(new DiskTable.Layout<>(
+                    shape.prefix(), keys::encode, stored::encode, bytes -> Section.decode(stored, bytes, database)));
         });
+    }
+
+    @Override
+    public <K, V> Map<K, V> backlog(String name, Codec<K> keys, Codec<V> rows) {
+        Table<K, Long> numbers = history(name + ".numbers", keys, Codec.LONG);
+        Table<String, DiskBacklog.Extent> extents = history(EXTENTS, Codec.TEXT, Codec.of(DiskBacklog.Extent.class));
+        return table(name, () -> {
+            Pairs<K, V> pairs = pairs(name, keys, rows);
+            DiskTable<Long, Map.Entry<K, V>> filed =
+                    section(new DiskTable.Layout<>(Keys.ofSummary(name), Keys::bytes, pairs::encode, pairs::decode));
+            return new DiskBacklog<>(name, pairs, filed, numbers, extents);
+        });
+    }
+
+    private <K, V> DiskTable<K, V> section(DiskTable.Layout<K, V> layout) {
+        DiskTable<K, V> table = new DiskTable<>(draft, cache, layout);
+        sections.add(table);
+        return table;
+    }
+
+    private <K, V> Pairs<K, V> pairs(String name, Codec<K> keys, Codec<V> rows) {
+        StoredShape shape = new StoredShape(database, name, keys, Keys.ofSummary(name), Pairs::rowStart);
+        return new Pairs<>(database, keys, shape.open(rows, descriptions));
     }
 
     @Override
@@ -193,8 +222,7 @@ public final class DiskStore implements Store, AutoCloseable {
 
     private <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows, List<Section> kind) {
         return table(name, () -> {
-            StoredShape shape = new StoredShape(database, name, keys, Keys.ofSummary(name), DiskSummary::rowStart);
-            DiskSummary<K, V> table = new DiskSummary<>(database, name, keys, shape.open(rows, descriptions));
+            DiskSummary<K, V> table = new DiskSummary<>(name, pairs(name, keys, rows));
             kind.add(table::moveChangesTo);
             return table;
         });
@@ -213,6 +241,7 @@ public final class DiskStore implements Store, AutoCloseable {
 
     /** The same for the lazy tables alone, when the node stops. Other changes are then those of a call that has failed. */
     public void commitLazy() {
+        draft.close();
         Changes changes = withLazy(new Changes());
         if (!changes.all().isEmpty() && database.isUsable()) {
             write(changes);
@@ -240,6 +269,11 @@ public final class DiskStore implements Store, AutoCloseable {
         return changes;
     }
 
+    /** Whether changes that were {@linkplain #takeChanges taken} need a commit. Others may wait in the draft. */
+    boolean needsCommit(Changes taken) {
+        return !taken.all().isEmpty() || !draft.isEmpty();
+    }
+
     /** The number of the last commit. */
     long commits() {
         return commits;
@@ -247,7 +281,7 @@ public final class DiskStore implements Store, AutoCloseable {
 
     /** Writes the next commit, without waiting for the disk. */
     void write(Changes changes) {
-        database.write(changes.put(Keys.COMMITS, Keys.bytes(commits + 1)));
+        draft.write(changes.put(Keys.COMMITS, Keys.bytes(commits + 1)));
         commits = commits + 1;
     }
 
@@ -287,6 +321,7 @@ public final class DiskStore implements Store, AutoCloseable {
     @Override
     public void close() {
         database.close();
+        draft.close();
         try {
             if (mark != null) {
                 mark.close();

@@ -2,12 +2,9 @@ package io.omerta.node.database;
 
 import static java.util.Objects.requireNonNull;
 
-import io.omerta.protocol.v3.store.Codec;
-import java.nio.ByteBuffer;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,33 +15,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A summary table, which is all in the heap. On disk a row is filed under the number of its insertion, so the order survives. */
 final class DiskSummary<K, V> extends AbstractMap<K, V> {
-    private final Codec<K> keys;
-    private final Codec<V> values;
+    private final Pairs<K, V> pairs;
     private final byte[] prefix;
     private final Map<K, Row> rows = new LinkedHashMap<>();
     private List<Row> changed = new ArrayList<>();
     private long insertions;
 
     /** Reads the table. */
-    DiskSummary(Database database, String name, Codec<K> keys, Codec<V> values) {
-        this.keys = keys;
-        this.values = values;
+    DiskSummary(String name, Pairs<K, V> pairs) {
+        this.pairs = pairs;
         this.prefix = Keys.ofSummary(name);
-        database.scan(prefix, (place, bytes) -> {
-            int split = rowStart(bytes);
-            Row row = new Row(
-                    Keys.number(place),
-                    Section.decode(keys, Arrays.copyOfRange(bytes, Integer.BYTES, split), database),
-                    Section.decode(values, Arrays.copyOfRange(bytes, split, bytes.length), database));
+        pairs.database().scan(prefix, (place, bytes) -> {
+            Row row = new Row(Keys.number(place), pairs.key(bytes), pairs.value(bytes));
             row.isStored = true;
             rows.put(row.key, row);
             insertions = row.number + 1;
         });
-    }
-
-    /** A stored value is the key's length, the key and the row. */
-    static int rowStart(byte[] value) {
-        return Integer.BYTES + ByteBuffer.wrap(value).getInt();
     }
 
     /** See {@link Section}. A row that has come and gone since the last commit is never written. */
@@ -54,15 +40,7 @@ final class DiskSummary<K, V> extends AbstractMap<K, V> {
         }
         for (Row row : changed) {
             if (!row.isRemoved) {
-                byte[] key = keys.encode(row.key);
-                byte[] value = values.encode(row.value);
-                changes.put(
-                        Keys.join(prefix, row.number),
-                        ByteBuffer.allocate(Integer.BYTES + key.length + value.length)
-                                .putInt(key.length)
-                                .put(key)
-                                .put(value)
-                                .array());
+                changes.put(Keys.join(prefix, row.number), pairs.encode(row));
             } else if (row.isStored) {
                 changes.remove(Keys.join(prefix, row.number));
             }

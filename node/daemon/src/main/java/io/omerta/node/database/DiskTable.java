@@ -1,33 +1,43 @@
 package io.omerta.node.database;
 
-import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Table;
-import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A history table. The heap holds only its changes since the last commit, and what the cache keeps. */
+/** A table on the disk. The heap holds only its last changes, and what the cache keeps. */
 final class DiskTable<K, V> implements Table<K, V>, Section {
-    private final Database database;
+    /** Further changes of one commit wait in the {@link Draft}. */
+    static final int CHANGES_MAX = 8_192;
+
+    private static final int PAGE_ROWS = 256;
+
+    /**
+     * How a table is stored.
+     *
+     * @param prefix of its keys in the database
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Layout<K, V>(
+            byte[] prefix, Function<K, byte[]> key, Function<V, byte[]> encode, Function<byte[], V> decode) {}
+
+    private final Draft draft;
     private final RowCache cache;
-    private final byte[] prefix;
-    private final Codec<K> keys;
-    private final Codec<V> rows;
+    private final Layout<K, V> layout;
 
     /** Empty for a removed row. Replaced at each commit, since clearing costs as much as the largest commit ever did. */
     private Map<K, Optional<V>> changed = new LinkedHashMap<>();
 
-    DiskTable(Database database, RowCache cache, String name, Codec<K> keys, Codec<V> rows) {
-        this.database = database;
+    DiskTable(Draft draft, RowCache cache, Layout<K, V> layout) {
+        this.draft = draft;
         this.cache = cache;
-        this.prefix = Keys.ofHistory(name);
-        this.keys = keys;
-        this.rows = rows;
+        this.layout = layout;
     }
 
     @Override
@@ -39,8 +49,10 @@ final class DiskTable<K, V> implements Table<K, V>, Section {
         }
         RowCache.Row row = cache.get(this, key);
         if (row == null) {
-            byte[] bytes = database.get(keyOf(key));
-            row = bytes == null ? new RowCache.Row(null, 0) : new RowCache.Row(decode(bytes), bytes.length);
+            byte[] bytes = draft.get(keyOf(key));
+            row = bytes == null
+                    ? new RowCache.Row(null, 0)
+                    : new RowCache.Row(layout.decode().apply(bytes), bytes.length);
             cache.put(this, key, row);
         }
         return (V) row.value();
@@ -48,29 +60,56 @@ final class DiskTable<K, V> implements Table<K, V>, Section {
 
     @Override
     public void put(K key, V value) {
-        changed.put(key, Optional.of(value));
+        change(key, Optional.of(value));
     }
 
     @Override
     public void remove(K key) {
-        changed.put(key, Optional.empty());
+        change(key, Optional.empty());
     }
 
-    /** In the order of the encoded keys, whether the rows are committed or not. */
+    private void change(K key, Optional<V> row) {
+        changed.put(key, row);
+        if (changed.size() == CHANGES_MAX) {
+            moveChangesToDraft();
+        }
+    }
+
     @Override
     public void forEach(Consumer<V> action) {
-        NavigableMap<byte[], Optional<V>> fresh = new TreeMap<>(Arrays::compareUnsigned);
-        changed.forEach((key, row) -> fresh.put(keyOf(key), row));
-        database.scan(prefix, (key, bytes) -> {
-            boolean isReplaced = fresh.containsKey(key);
-            Map<byte[], Optional<V>> due = fresh.headMap(key, true);
-            due.values().forEach(row -> row.ifPresent(action));
-            due.clear();
-            if (!isReplaced) {
-                action.accept(decode(bytes));
+        rows().forEachRemaining(row -> action.accept(layout.decode().apply(row.value())));
+    }
+
+    /** In the order of the encoded keys, whether the rows are committed or not. Meanwhile only rows that it has given may change. */
+    Iterator<Draft.Row> rows() {
+        moveChangesToDraft();
+        return new Iterator<>() {
+            private List<Draft.Row> page = draft.page(layout.prefix(), layout.prefix(), PAGE_ROWS);
+            private int given;
+
+            @Override
+            public boolean hasNext() {
+                if (given == PAGE_ROWS) {
+                    page = draft.page(layout.prefix(), Keys.join(page.getLast().key(), new byte[1]), PAGE_ROWS);
+                    given = 0;
+                }
+                return given < page.size();
             }
-        });
-        fresh.values().forEach(row -> row.ifPresent(action));
+
+            @Override
+            public Draft.Row next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return page.get(given++);
+            }
+        };
+    }
+
+    private void moveChangesToDraft() {
+        Changes changes = new Changes();
+        moveChangesTo(changes);
+        draft.add(changes);
     }
 
     @Override
@@ -80,7 +119,7 @@ final class DiskTable<K, V> implements Table<K, V>, Section {
         }
         changed.forEach((key, row) -> {
             if (row.isPresent()) {
-                byte[] bytes = rows.encode(row.get());
+                byte[] bytes = layout.encode().apply(row.get());
                 changes.put(keyOf(key), bytes);
                 cache.put(this, key, new RowCache.Row(row.get(), bytes.length));
             } else {
@@ -92,10 +131,6 @@ final class DiskTable<K, V> implements Table<K, V>, Section {
     }
 
     private byte[] keyOf(K key) {
-        return Keys.join(prefix, keys.encode(key));
-    }
-
-    private V decode(byte[] bytes) {
-        return Section.decode(rows, bytes, database);
+        return Keys.join(layout.prefix(), layout.key().apply(key));
     }
 }

@@ -66,7 +66,7 @@ public final class JointJournal implements Journal {
             machine.on(nowNanos, input, call);
             Changes changes = store.takeChanges();
             if (!call.entries.isEmpty()
-                    || !changes.all().isEmpty()
+                    || store.needsCommit(changes)
                     || Math.abs(nowNanos - lazyWrittenNanos) >= LAZY_NANOS) {
                 store.withLazy(changes);
                 lazyWrittenNanos = nowNanos;
@@ -76,7 +76,7 @@ public final class JointJournal implements Journal {
                 store.write(changes);
                 posted.add(letter);
                 effects.append(COMMIT);
-            } else if (!changes.all().isEmpty()) {
+            } else if (store.needsCommit(changes)) {
                 store.write(changes);
                 effects.append(COMMIT);
             }

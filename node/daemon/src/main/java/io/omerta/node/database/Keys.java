@@ -58,6 +58,13 @@ final class Keys {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
+    /** The least key after all with a prefix, which ends with a byte below 127. */
+    static byte[] end(byte[] prefix) {
+        byte[] end = prefix.clone();
+        end[end.length - 1]++;
+        return end;
+    }
+
     /** The number with which some bytes end. */
     static long number(byte[] bytes) {
         return ByteBuffer.wrap(bytes).getLong(bytes.length - Long.BYTES);

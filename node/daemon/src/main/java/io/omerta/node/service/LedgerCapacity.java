@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.PeerLedger;
+import io.omerta.protocol.v3.node.UnsealedSlots;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -9,7 +10,7 @@ import java.util.Optional;
  * How close the ledger is to the size that a node's heap supports. The ledger may take half of the heap; chains, queues and journal
  * compaction need the rest.
  *
- * @param unsealed slots, each of which stays in the heap until the steward seals it
+ * @param unsealed slots, which are on the disk and have a limit of their own
  */
 record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) {
     /** A session takes 2.4 kB of the journal's 2 GiB, and the journal may double between compactions. */
@@ -18,7 +19,7 @@ record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) 
     private static final long BYTES_PER_LOCK = 2_300;
 
     private static final long BYTES_PER_ACCOUNT = 1_000;
-    private static final long BYTES_PER_UNSEALED_SLOT = 1_500;
+
     private static final double WARNING_SHARE = 0.8;
 
     static LedgerCapacity of(Peer peer) {
@@ -32,17 +33,23 @@ record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) 
 
     /** 1 at the supported size. */
     double usedShare() {
-        return Math.max(heapShare(), locks / LOCKS_MAX);
+        return Math.max(Math.max(heapShare(), backlogShare()), locks / LOCKS_MAX);
+    }
+
+    private double backlogShare() {
+        return (double) unsealed / UnsealedSlots.SLOTS_MAX;
     }
 
     private double heapShare() {
-        return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT + unsealed * BYTES_PER_UNSEALED_SLOT)
-                / (heapBytes / 2.0);
+        return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT) / (heapBytes / 2.0);
     }
 
     Optional<String> warning() {
         if (usedShare() < WARNING_SHARE) {
             return Optional.empty();
+        }
+        if (backlogShare() >= WARNING_SHARE) {
+            return Optional.of(UnsealedSlots.advice(unsealed));
         }
         if (heapShare() < WARNING_SHARE) {
             return Optional.of(String.format(
@@ -52,16 +59,13 @@ record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) 
                     LOCKS_MAX));
         }
         long heapMib = heapBytes >> 20;
-        boolean isBacklog = unsealed * BYTES_PER_UNSEALED_SLOT > locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT;
         return Optional.of(String.format(
                 Locale.ROOT,
-                "the ledger holds %s, %.0f %% of what a heap of %d MiB supports; %srestart the node with OMERTA_JAVA_OPTS=-Xmx%dm",
-                isBacklog
-                        ? String.format(Locale.ROOT, "%,d unsealed slots", unsealed)
-                        : String.format(Locale.ROOT, "%,d locks and %,d accounts", locks, accounts),
+                "the ledger holds %,d locks and %,d accounts, %.0f %% of what a heap of %d MiB supports; restart the node with OMERTA_JAVA_OPTS=-Xmx%dm",
+                locks,
+                accounts,
                 100 * heapShare(),
                 heapMib,
-                isBacklog ? "the steward's node seals once a day if it and the witnesses are online. Until then, " : "",
                 heapMib * (long) Math.ceil(2 * heapShare())));
     }
 }

@@ -19,13 +19,17 @@ import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.node.Office;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -113,7 +117,13 @@ public record OfficeReport(
                 others.put(peer, term.steward());
             }
         }
-        Map<Fact, Obstacle> obstacles = Obstacle.all(history);
+        List<Obstacle.Kind> waits = new ArrayList<>();
+        Set<PeerId> tieBreakers = new LinkedHashSet<>();
+        Obstacle.waiting(history).forEach(fact -> {
+            Obstacle obstacle = Obstacle.of(history, fact);
+            waits.add(obstacle.kind());
+            tieBreakers.addAll(tieBreakers(history, fact, obstacle, peers::contains));
+        });
         return new OfficeReport(
                 terms.present(),
                 history.members().steward().equals(terms.present().steward()),
@@ -121,9 +131,7 @@ public record OfficeReport(
                 next,
                 next.filter(accepted::contains).isPresent(),
                 Obstacle.ofSignOffs(history),
-                obstacles.values().stream()
-                        .filter(obstacle -> obstacle.kind() == Obstacle.Kind.SPLIT)
-                        .count(),
+                Collections.frequency(waits, Obstacle.Kind.SPLIT),
                 terms.roster() == null
                         ? List.of()
                         : Stream.concat(Stream.of(terms.present()), next.stream())
@@ -138,11 +146,8 @@ public record OfficeReport(
                 office.unheardPeers(),
                 office.termRefusal(false),
                 history.slots().unsealed().size() + history.unsealedActs().size(),
-                obstacles.entrySet().stream()
-                        .flatMap(wait -> tieBreakers(history, wait.getKey(), wait.getValue(), peers::contains).stream())
-                        .distinct()
-                        .toList(),
-                obstacles.isEmpty() || ledger.node().links().isReconciling() ? List.of() : history.strandedWitnesses());
+                List.copyOf(tieBreakers),
+                waits.isEmpty() || ledger.node().links().isReconciling() ? List.of() : history.strandedWitnesses());
     }
 
     /** Whether the steward or the witnesses of a term on the path have begun a branch. Its members may be unlisted on this one. */

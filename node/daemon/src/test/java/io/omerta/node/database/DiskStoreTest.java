@@ -245,7 +245,7 @@ class DiskStoreTest {
         try (DiskStore store = DiskStore.open(folder)) {
             assertEquals(List.of(0L), rows(store));
             store.commit();
-            assertArrayEquals(Keys.bytes(4), store.database().get(Keys.FORMAT));
+            assertArrayEquals(Keys.bytes(6), store.database().get(Keys.FORMAT));
         }
     }
 

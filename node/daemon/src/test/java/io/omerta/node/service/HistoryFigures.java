@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a {@link LongHistory} costs a live node: {@code start [STATEMENTS]} or {@code download [STATEMENTS]}. The measured node is a
+ * What a {@link LongHistory} costs a live node: {@code start}, {@code download} or {@code unsealed}, with a number of statements. The measured node is a
  * process of its own, with this one's JVM options, and its figures are the CPU time of all its threads.
  */
 public final class HistoryFigures {
@@ -26,19 +26,19 @@ public final class HistoryFigures {
         switch (args.length == 0 ? "" : args[0]) {
             case "start" -> measure(false, args.length > 1 ? Integer.parseInt(args[1]) : 5_000_000);
             case "download" -> measure(true, args.length > 1 ? Integer.parseInt(args[1]) : 200_000);
+            case "unsealed" -> measureUnsealed(args.length > 1 ? Integer.parseInt(args[1]) : 300_000);
+            case "sealing" -> seal(new NodeFolder(Path.of(args[1])));
             case "starting" -> start(new NodeFolder(Path.of(args[1])));
             case "downloading" -> download(new NodeFolder(Path.of(args[1])), Integer.parseInt(args[2]));
-            default -> throw new IllegalArgumentException("give start or download, and a number of statements");
+            default ->
+                throw new IllegalArgumentException("give start, download or unsealed, and a number of statements");
         }
     }
 
     private static void measure(boolean downloads, int statements) throws Exception {
         Path root = Files.createTempDirectory("omerta-history-");
         try (V3Network net = new V3Network(root)) {
-            RunningNode founder = net.create("founder");
-            net.awaitBalance(founder, founder.peerId(), V3Network.GRANT_MICROS);
-            net.stop(founder);
-            LongHistory.write(net.folder("founder"), statements, downloads, made -> {
+            LongHistory.write(founded(net), statements, downloads, made -> {
                 if (made % 100_000 == 0) {
                     print("writing: %,d statements, %.0f CPU s", made, cpuSeconds());
                 }
@@ -57,6 +57,23 @@ public final class HistoryFigures {
         } finally {
             StoreFolders.remove(root);
         }
+    }
+
+    private static void measureUnsealed(int payments) throws Exception {
+        Path root = Files.createTempDirectory("omerta-history-");
+        try (V3Network net = new V3Network(root)) {
+            LongHistory.writeUnsealed(founded(net), payments);
+            run("sealing", net.folder("founder").root().toString());
+        } finally {
+            StoreFolders.remove(root);
+        }
+    }
+
+    private static NodeFolder founded(V3Network net) throws IOException, InterruptedException {
+        RunningNode founder = net.create("founder");
+        net.awaitBalance(founder, founder.peerId(), V3Network.GRANT_MICROS);
+        net.stop(founder);
+        return net.folder("founder");
     }
 
     private static void run(String... args) throws IOException, InterruptedException {
@@ -88,6 +105,26 @@ public final class HistoryFigures {
         }
     }
 
+    /** The node is the steward and the sole witness, so it pays while it works off its backlog. */
+    private static void seal(NodeFolder folder) throws InterruptedException {
+        try (RunningNode node = node(folder)) {
+            node.ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
+            print("paid after %.1f CPU s, with %d MiB of heap", cpuSeconds(), heapMib());
+            int unsealed = unsealed(node);
+            for (int before = Integer.MAX_VALUE; unsealed < before; unsealed = unsealed(node)) {
+                print("%,d unsealed after %.1f CPU s", unsealed, cpuSeconds());
+                before = unsealed;
+                Thread.sleep(3_000);
+            }
+            print("at rest with %d MiB of heap", heapMib());
+        }
+    }
+
+    private static int unsealed(RunningNode node) {
+        return node.ledger()
+                .read(ledger -> ledger.node().history().slots().unsealed().size());
+    }
+
     private static void download(NodeFolder folder, int statements) throws InterruptedException {
         try (RunningNode node = node(folder)) {
             long before = 0;
@@ -105,11 +142,12 @@ public final class HistoryFigures {
     /** Returns how many statements have come, which is the wanted number if the download is over. */
     private static long await(RunningNode node, long wanted) throws InterruptedException {
         while (true) {
-            long taken = node.ledger().read(ledger -> ledger.node()
-                    .links()
-                    .download()
-                    .map(Download::statements)
-                    .orElse(ledger.node().history().ledger().accounts().size() < 100 ? 0 : wanted));
+            long taken = node.ledger()
+                    .read(ledger -> ledger.node()
+                            .links()
+                            .download()
+                            .map(Download::statements)
+                            .orElse(ledger.node().history().ledger().accounts().size() < 100 ? 0 : wanted));
             if (taken >= wanted) {
                 return taken;
             }

@@ -21,14 +21,14 @@ class LedgerCapacityTest {
     }
 
     @Test
-    void aBacklogOfUnsealedSlotsIsAWarningBeforeItFillsTheHeap() {
-        assertEquals(Optional.empty(), new LedgerCapacity(0, 100, 100_000, DEFAULT_HEAP).warning());
+    void unsealedSlotsAreAWarningBeforeTheirLimitWhateverTheHeap() {
+        assertEquals(Optional.empty(), new LedgerCapacity(0, 100, 300_000, 40L << 20).warning());
         assertEquals(
                 Optional.of(
-                        "the ledger holds 13,000 unsealed slots, 93 % of what a heap of 40 MiB supports; the steward's node"
-                                + " seals once a day if it and the witnesses are online. Until then, restart the node with"
-                                + " OMERTA_JAVA_OPTS=-Xmx80m"),
-                new LedgerCapacity(0, 2, 13_000, 40L << 20).warning());
+                        "320,000 slots are unsealed, and a node pays and rents only below 400,000; the steward and a quorum"
+                                + " of the witnesses must come online, and \"omerta node witnesses\" shows who is behind"),
+                new LedgerCapacity(0, 2, 320_000, DEFAULT_HEAP).warning());
+        assertEquals(1, new LedgerCapacity(0, 2, 400_000, DEFAULT_HEAP).usedShare());
     }
 
     @Test

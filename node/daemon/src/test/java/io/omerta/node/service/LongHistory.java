@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -37,57 +38,78 @@ final class LongHistory {
     private final Map<PeerId, Hash> heads = new HashMap<>();
     private final List<ByteString> signed = new ArrayList<>();
 
-    private LongHistory() {}
+    private final long nowMillis = System.currentTimeMillis();
+    private final DiskStore store;
+    private final PeerLedger ledger;
 
-    /** @param isGenuine whether the signatures are real, and not just as long. Only then can another node take the history. */
-    static void write(NodeFolder folder, int statements, boolean isGenuine, LongConsumer progress) {
-        new LongHistory().fill(folder, statements, isGenuine, progress);
-    }
-
-    private void fill(NodeFolder folder, int statements, boolean isGenuine, LongConsumer progress) {
-        LivePeer.Self self =
-                PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.read(folder.config()));
+    private LongHistory(LivePeer.Self self, DiskStore store, boolean isGenuine) {
         Reader reader = new Reader(self.terms().network(), self.identity().hasher(), (signer, hash, signature) -> true);
         while (accounts.size() < 100) {
             Signer signer =
                     accounts.isEmpty() ? self.identity().signer() : new Ed25519Signer(KeyPair.ofPrivateKey(bytes(32)));
             accounts.add(new Identity(reader, isGenuine ? signer : forger(signer.peerId())));
         }
-        Identity steward = accounts.get(0);
-        long nowMillis = System.currentTimeMillis();
+        this.store = store;
+        this.ledger = LedgerSetup.of(reader, store, accounts.get(0).id, 0).open(self.identity(), MoneyObserver.none());
+        ledger.node().fallSilent();
+    }
+
+    /** @param isGenuine whether the signatures are real, and not just as long. Only then can another node take the history. */
+    static void write(NodeFolder folder, int statements, boolean isGenuine, LongConsumer progress) {
+        fill(folder, isGenuine, history -> history.rentForDays(statements, progress));
+    }
+
+    /** Payments of the founder itself, without testimony or seal. */
+    static void writeUnsealed(NodeFolder folder, int payments) {
+        fill(folder, false, history -> history.pay(payments));
+    }
+
+    private static void fill(NodeFolder folder, boolean isGenuine, Consumer<LongHistory> past) {
+        LivePeer.Self self =
+                PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.read(folder.config()));
         try (DiskStore store = DiskStore.open(folder.root())) {
-            PeerLedger ledger =
-                    LedgerSetup.of(reader, store, steward.id, 0).open(self.identity(), MoneyObserver.none());
-            ledger.node().fallSilent();
-            Runnable deliver = () -> {
-                ledger.node().links().takeAgain(signed, nowMillis);
-                ledger.advance(nowMillis);
-                store.commit();
-                signed.clear();
-            };
-            Hash head = ledger.node().history().heads(steward.id).get(0);
-            for (Identity account : accounts.subList(1, accounts.size())) {
-                head = give(steward.author.firstAdmission(head, account.id, V3Network.GRANT_MICROS));
+            LongHistory history = new LongHistory(self, store, isGenuine);
+            past.accept(history);
+            history.deliver();
+            if (!history.ledger.node().refusals().isEmpty()) {
+                throw new IllegalStateException(
+                        "refused: " + history.ledger.node().refusals());
             }
-            List<Hash> unsealed = new ArrayList<>();
-            for (int made = 0; made < statements; made += 2) {
-                if (unsealed.size() == STATEMENTS_A_DAY) {
-                    for (int first = 0; first < unsealed.size(); first += 1_000) {
-                        head = give(steward.author.seal(head, unsealed.subList(first, first + 1_000)));
-                        deliver.run();
-                    }
-                    unsealed.clear();
-                    progress.accept(made);
+        }
+    }
+
+    private void deliver() {
+        ledger.node().links().takeAgain(signed, nowMillis);
+        ledger.advance(nowMillis);
+        store.commit();
+        signed.clear();
+    }
+
+    private void pay(int payments) {
+        Identity founder = accounts.get(0);
+        Hash head = ledger.node().history().ledger().head(founder.id);
+        for (int made = 0; made < payments; made++) {
+            head = give(founder.author.payment(head, accounts.get(1).id, 1, nowMillis));
+        }
+    }
+
+    private void rentForDays(int statements, LongConsumer progress) {
+        Identity steward = accounts.get(0);
+        Hash head = ledger.node().history().heads(steward.id).get(0);
+        for (Identity account : accounts.subList(1, accounts.size())) {
+            head = give(steward.author.firstAdmission(head, account.id, V3Network.GRANT_MICROS));
+        }
+        List<Hash> unsealed = new ArrayList<>();
+        for (int made = 0; made < statements; made += 2) {
+            if (unsealed.size() == STATEMENTS_A_DAY) {
+                for (int first = 0; first < unsealed.size(); first += 1_000) {
+                    head = give(steward.author.seal(head, unsealed.subList(first, first + 1_000)));
+                    deliver();
                 }
-                unsealed.addAll(rent(nowMillis - (statements - made) * (DAY_MILLIS / STATEMENTS_A_DAY)));
-                if (signed.size() >= 1_000) {
-                    deliver.run();
-                }
+                unsealed.clear();
+                progress.accept(made);
             }
-            deliver.run();
-            if (!ledger.node().refusals().isEmpty()) {
-                throw new IllegalStateException("refused: " + ledger.node().refusals());
-            }
+            unsealed.addAll(rent(nowMillis - (statements - made) * (DAY_MILLIS / STATEMENTS_A_DAY)));
         }
     }
 
@@ -102,6 +124,9 @@ final class LongHistory {
 
     private Hash give(Statement statement) {
         signed.add(statement.bytes());
+        if (signed.size() == 1_000) {
+            deliver();
+        }
         return statement.id();
     }
 

@@ -283,8 +283,7 @@ final class MemberCommands {
         return office.dutiesWait()
                 || office.termRefusal(false).isPresent()
                 || !history.terms().isQuorum(history.offices().present(), able)
-                || Obstacle.all(history).entrySet().stream()
-                        .anyMatch(wait -> !canEnd(wait.getKey(), wait.getValue(), willing));
+                || Obstacle.waiting(history).anyMatch(fact -> !canEnd(fact, Obstacle.of(history, fact), willing));
     }
 
     /** Those from which a testimony or a sign-off can be expected now. An appointment is for a steward that is gone. */

@@ -14,6 +14,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class OwnAccount implements Watcher {
     /** Changes are booked in batches, since reading the ledger makes it clear. */
     private static final int BATCH = 64;
+
+    /** One testimony can make any number of transfers firm. */
+    private static final int READ_MAX = 1_024;
 
     private static final String ONLY = "only";
 
@@ -90,7 +94,14 @@ final class OwnAccount implements Watcher {
         if (changed.size() < BATCH) {
             return;
         }
-        List<Transfer> transfers = read(changedIds());
+        changedIds().stream()
+                .gather(Gatherers.windowFixed(READ_MAX))
+                .map(this::read)
+                .forEach(this::book);
+        changed.clear();
+    }
+
+    private void book(List<Transfer> transfers) {
         sums.put(ONLY, with(transfers));
         unfirmSum.put(ONLY, unfirmWith(transfers));
         for (Transfer transfer : transfers) {
@@ -102,7 +113,6 @@ final class OwnAccount implements Watcher {
                 unfirm.remove(transfer.id());
             }
         }
-        changed.clear();
     }
 
     Sums sums() {

@@ -117,7 +117,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     public String obstacle() {
         return peer.terms().awaitsBase()
                 ? "this node pays nothing until it has its network's base; \"omerta node status\" says for whom it waits"
-                : "";
+                : look(own -> own.ledger().node().backlogRefusal()).orElse("");
     }
 
     @Override

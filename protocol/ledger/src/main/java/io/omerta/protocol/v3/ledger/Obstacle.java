@@ -30,17 +30,21 @@ public record Obstacle(Kind kind, List<PeerId> missing) {
         return kind == Kind.SPLIT || kind == Kind.DIVIDED;
     }
 
-    /** Of all that waits. Reads each unsealed slot once. */
+    /** Of all that waits. */
     public static Map<Fact, Obstacle> all(History history) {
-        Slots slots = history.slots();
         Map<Fact, Obstacle> all = new LinkedHashMap<>();
-        Stream.<Fact>concat(
-                        slots.unsealed().stream()
-                                .filter(slot -> slots.decided(slot) == null)
-                                .map(slots::winner),
-                        history.unsealedActs().stream().filter(act -> !history.isDecided(act)))
-                .forEach(waiting -> all.put(waiting, of(history, waiting)));
+        waiting(history).forEach(fact -> all.put(fact, of(history, fact)));
         return all;
+    }
+
+    /** The winners and witnessed acts that are not decided. Reads each unsealed slot once, and keeps none. */
+    public static Stream<Fact> waiting(History history) {
+        Slots slots = history.slots();
+        return Stream.concat(
+                slots.unsealed().stream()
+                        .filter(slot -> slots.decided(slot) == null)
+                        .map(slots::winner),
+                history.unsealedActs().stream().filter(act -> !history.isDecided(act)));
     }
 
     public static Obstacle of(History history, Fact waiting) {

@@ -56,7 +56,7 @@ public final class Slots {
         this.votes = votes;
         this.candidates = store.history("slots.candidates", Codec.of(Slot.class), Codec.listOf(Candidate.class));
         this.seals = store.history("slots.seals", Codec.HASH, Codec.listOf(Hash.class));
-        this.unsealed = store.commonSummary("slots.unsealed", Codec.of(Slot.class), Codec.of(Standing.class));
+        this.unsealed = store.backlog("slots.unsealed", Codec.of(Slot.class), Codec.of(Standing.class));
         this.doubleTestimonies = store.summary("slots.double_testimonies", Codec.PEER, Codec.of(DoubleTestimony.class));
     }
 

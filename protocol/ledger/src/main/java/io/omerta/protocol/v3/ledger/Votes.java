@@ -26,8 +26,8 @@ final class Votes {
     private final History.Observer observer;
 
     Votes(Store store, History.Observer observer) {
-        this.byCandidate = store.commonSummary("votes", Codec.HASH, Codec.listOf(Vote.class));
-        this.remaining = store.commonSummary("votes.remaining", Codec.HASH, Codec.of(Integer.class));
+        this.byCandidate = store.backlog("votes", Codec.HASH, Codec.listOf(Vote.class));
+        this.remaining = store.backlog("votes.remaining", Codec.HASH, Codec.of(Integer.class));
         this.observer = observer;
     }
 

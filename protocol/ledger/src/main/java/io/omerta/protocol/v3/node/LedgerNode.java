@@ -201,6 +201,12 @@ public final class LedgerNode {
         return payer.spendableMicros();
     }
 
+    /** Why the node begins no payment or rental now. It takes the statements of others in any case, or histories would differ. */
+    public Optional<String> backlogRefusal() {
+        int unsealed = history.slots().unsealed().size();
+        return unsealed < UnsealedSlots.SLOTS_MAX ? Optional.empty() : Optional.of(UnsealedSlots.advice(unsealed));
+    }
+
     public RuleSet rules() {
         return reader.network().locks().rules();
     }
@@ -214,6 +220,7 @@ public final class LedgerNode {
      * Signs a payment, and returns its id.
      *
      * @throws IllegalArgumentException if the amount is not between 1 and {@link #spendableMicros}
+     * @throws IllegalStateException with a {@link #backlogRefusal}
      */
     public Hash pay(PeerId payee, long amountMicros, long nowMillis) {
         return pay(payee, amountMicros, null, nowMillis);
@@ -225,6 +232,9 @@ public final class LedgerNode {
             throw new IllegalArgumentException("cannot pay " + amountMicros
                     + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
         }
+        backlogRefusal().ifPresent(why -> {
+            throw new IllegalStateException(why);
+        });
         Statement payment = author.payment(payer.head(), payee, amountMicros, nowMillis, request);
         publish(payment, nowMillis);
         wake(nowMillis);

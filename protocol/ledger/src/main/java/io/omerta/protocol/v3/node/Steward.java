@@ -17,13 +17,11 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,7 +45,7 @@ final class Steward implements Duty {
     private final Map<String, Long> times;
     private boolean haveOfficesChanged = true;
     private List<Hash> decidedActs = List.of();
-    private final Queue<Slot> changed;
+    private final UnsealedSlots changed;
     private final Set<Slot> decided = new LinkedHashSet<>();
 
     Steward(RuleSet rules, Author author, Store store, History history, Archive archive, Restore restore) {
@@ -58,8 +56,7 @@ final class Steward implements Duty {
         this.archive = archive;
         this.restore = restore;
         this.times = store.summary("steward.times", Codec.TEXT, Codec.LONG);
-
-        this.changed = new ArrayDeque<>(history.slots().unsealed());
+        this.changed = new UnsealedSlots(history);
     }
 
     /** Whether the present term is this node's, and it has opened it. */
@@ -85,7 +82,7 @@ final class Steward implements Duty {
     void sealAhead(Consumer<Statement> publish, long nowMillis) {
         if (isInOffice() && !restore.waits()) {
             review();
-            seal(publish, nowMillis);
+            seal(decided, publish, nowMillis);
         }
     }
 
@@ -113,7 +110,9 @@ final class Steward implements Duty {
             keepOffice(publish, nowMillis);
         }
         review();
-        long dueMillis = Math.min(dueMillis(decided, LAST, nowMillis), dueMillis(decidedActs, LAST_OF_ACTS, nowMillis));
+        long dueMillis = Math.min(
+                dueMillis(decided, LAST, UnsealedSlots.pauseMillis(decided, sealPauseMillis), nowMillis),
+                dueMillis(decidedActs, LAST_OF_ACTS, sealPauseMillis, nowMillis));
         if (dueMillis == Millis.NEVER
                 || !isInOffice()
                 || restore.waits()
@@ -122,12 +121,12 @@ final class Steward implements Duty {
         } else if (nowMillis < dueMillis) {
             return dueMillis;
         }
-        seal(publish, nowMillis);
+        seal(UnsealedSlots.portion(decided), publish, nowMillis);
         return Millis.NEVER;
     }
 
-    private long dueMillis(Collection<?> unsealed, String last, long nowMillis) {
-        return unsealed.isEmpty() ? Millis.NEVER : Millis.pauseEnd(times.get(last), sealPauseMillis, nowMillis);
+    private long dueMillis(Collection<?> unsealed, String last, long pauseMillis, long nowMillis) {
+        return unsealed.isEmpty() ? Millis.NEVER : Millis.pauseEnd(times.get(last), pauseMillis, nowMillis);
     }
 
     private void keepOffice(Consumer<Statement> publish, long nowMillis) {
@@ -144,13 +143,12 @@ final class Steward implements Duty {
 
     private void review() {
         Slots slots = history.slots();
-        for (Slot slot : changed) {
+        changed.drain(slot -> {
             decided.remove(slot);
             if (slots.unsealed().contains(slot) && (slots.decided(slot) != null || isSealableSplit(slot))) {
                 decided.add(slot);
             }
-        }
-        changed.clear();
+        });
         if (haveOfficesChanged) {
             haveOfficesChanged = false;
             decidedActs = history.unsealedActs().stream()
@@ -166,15 +164,15 @@ final class Steward implements Duty {
                         .allMatch(witness -> history.slots().hasTestified(witness, slot));
     }
 
-    private void seal(Consumer<Statement> publish, long nowMillis) {
+    private void seal(Collection<Slot> slots, Consumer<Statement> publish, long nowMillis) {
         List<Hash> winners = Stream.concat(
-                        decided.stream()
+                        slots.stream()
                                 .map(slot -> requireNonNull(history.slots().winner(slot))
                                         .id()),
                         decidedActs.stream())
                 .toList();
         if (!winners.isEmpty() && history.terms().has(Rule.SEAL)) {
-            times.put(decided.isEmpty() ? LAST_OF_ACTS : LAST, nowMillis);
+            times.put(slots.isEmpty() ? LAST_OF_ACTS : LAST, nowMillis);
             for (boolean isAhead : List.of(false, true)) {
                 Batches.of(winners.stream()
                                 .filter(id -> isAhead(id, nowMillis) == isAhead)

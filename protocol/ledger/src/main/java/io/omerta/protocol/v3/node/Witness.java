@@ -20,14 +20,12 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,7 +45,7 @@ final class Witness implements Duty {
     private final Restore restore;
     private final Steward steward;
     private final Map<String, Long> times;
-    private final Queue<Slot> changed;
+    private final UnsealedSlots changed;
     private final Set<Slot> owed = new LinkedHashSet<>();
     private boolean owesForCounted;
     private boolean haveOfficesChanged = true;
@@ -63,7 +61,7 @@ final class Witness implements Duty {
         this.steward = steward;
         this.term = history.offices().present().name();
         this.times = store.summary("witness.times", Codec.TEXT, Codec.LONG);
-        this.changed = new ArrayDeque<>(history.slots().unsealed());
+        this.changed = new UnsealedSlots(history);
     }
 
     @Override
@@ -83,18 +81,18 @@ final class Witness implements Duty {
         if (!isInOffice() || history.hasSignedOff(author.id())) {
             // A term that names this node changes every unsealed slot.
             changed.clear();
-            clearOwed();
+            owed.clear();
+            owesForCounted = false;
             return Millis.NEVER;
         }
-        for (Slot slot : changed) {
+        changed.drain(slot -> {
             if (isOwed(slot)) {
                 owed.add(slot);
                 owesForCounted |= counts(winner(slot));
             } else {
                 owed.remove(slot);
             }
-        }
-        changed.clear();
+        });
         if ((owed.isEmpty() && !haveOfficesChanged) || restore.waits()) {
             return Millis.NEVER;
         }
@@ -106,8 +104,10 @@ final class Witness implements Duty {
                 return Millis.NEVER;
             }
         }
-        long allowedMillis =
-                Millis.pauseEnd(times.get(owesForCounted ? LAST_FOR_COUNTED : LAST), pauseMillis, nowMillis);
+        long allowedMillis = Millis.pauseEnd(
+                times.get(owesForCounted ? LAST_FOR_COUNTED : LAST),
+                UnsealedSlots.pauseMillis(owed, pauseMillis),
+                nowMillis);
         if (nowMillis < allowedMillis) {
             return allowedMillis;
         }
@@ -172,8 +172,10 @@ final class Witness implements Duty {
     }
 
     private void testifyInSlots(Consumer<Statement> publish) {
-        List<Hash> winners = owed.stream().map(slot -> winner(slot).id()).toList();
-        clearOwed();
+        List<Slot> portion = UnsealedSlots.portion(owed);
+        List<Hash> winners = portion.stream().map(slot -> winner(slot).id()).toList();
+        portion.forEach(owed::remove);
+        owesForCounted &= !owed.isEmpty();
         testify(winners, publish);
     }
 
@@ -181,11 +183,6 @@ final class Witness implements Duty {
         Batches.of(ids)
                 .forEach(batch -> publish.accept(
                         author.testimony(history.offices().present().name(), batch)));
-    }
-
-    private void clearOwed() {
-        owed.clear();
-        owesForCounted = false;
     }
 
     private boolean counts(Candidate winner) {

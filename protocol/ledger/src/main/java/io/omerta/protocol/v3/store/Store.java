@@ -14,7 +14,7 @@ public interface Store {
     <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows);
 
     /**
-     * A table of what is open or unsealed, or with a row for each account. It is in the heap, and iterates in the order of insertion,
+     * A table of what is open, or with a row for each account. It is in the heap, and iterates in the order of insertion,
      * also after a restart.
      */
     <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows);
@@ -30,5 +30,13 @@ public interface Store {
     /** A {@link #summary} whose keys follow from the statements, so that all nodes have nearly the same. A simulation shares them. */
     default <K, V> Map<K, V> commonSummary(String name, Codec<K> keys, Codec<V> rows) {
         return summary(name, keys, rows);
+    }
+
+    /**
+     * A {@link #commonSummary} of what is unsealed, which need not fit the heap. A start does not read it. Its entries cannot be set,
+     * and only its iterator may change it during an iteration.
+     */
+    default <K, V> Map<K, V> backlog(String name, Codec<K> keys, Codec<V> rows) {
+        return commonSummary(name, keys, rows);
     }
 }

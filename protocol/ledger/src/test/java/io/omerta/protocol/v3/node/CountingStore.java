@@ -11,11 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** Counts the accesses to history tables, which on a live node go to the disk. */
 final class CountingStore implements Store {
     final HeapStore heap = new HeapStore();
+    final HeapStore backlogs = new HeapStore();
     long accesses;
 
     @Override
     public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
         return heap.summary(name, keys, rows);
+    }
+
+    @Override
+    public <K, V> Map<K, V> backlog(String name, Codec<K> keys, Codec<V> rows) {
+        return backlogs.backlog(name, keys, rows);
     }
 
     @Override

@@ -129,6 +129,29 @@ class GrowthTest {
     }
 
     @Test
+    void neitherTheHeapNorAStartGrowsWithWhatIsUnsealed() {
+        LedgerNode node = start();
+        Identity payer = accounts.get(9);
+        give(steward.author.firstAdmission(null, payer.id, Club.GRANT));
+        List<List<Long>> rowsAndAccesses = new ArrayList<>();
+        for (int payments : List.of(10, 500)) {
+            for (int i = 0; i < payments; i++) {
+                Hash payment = give(payer.author.payment(heads.get(payer.id), own.id, 1, club.now()));
+                heads.put(payer.id, payment);
+                give(steward.author.testimony(null, List.of(payment)));
+            }
+            deliver(node);
+            node.archive().digest();
+            store.accesses = 0;
+            node = start();
+            rowsAndAccesses.add(List.of((long) store.heap.summaryRows(), store.accesses));
+        }
+
+        assertEquals(510, node.history().slots().unsealed().size());
+        assertEquals(rowsAndAccesses.get(0), rowsAndAccesses.get(1));
+    }
+
+    @Test
     void neitherTheWorkForAStatementNorTheHeapNorAStartGrowsWithTheHistory() {
         LedgerNode node = start();
         accounts.forEach(
@@ -166,7 +189,7 @@ class GrowthTest {
         assertTrue(accesses.get(9) < 1.1 * accesses.get(0), accesses.toString());
         // Two rows and an admission for each account, a batch of the index, and one row for each seal.
         assertTrue(
-                store.heap.summaryRows() < 3 * accounts.size() + 256 + 10 * days + 10,
+                store.heap.summaryRows() + store.backlogs.summaryRows() < 3 * accounts.size() + 256 + 10 * days + 10,
                 store.heap.summaryRows() + " rows");
         assertANewcomerCatchesUp(node);
         store.accesses = 0;
