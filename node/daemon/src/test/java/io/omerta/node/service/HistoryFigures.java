@@ -27,7 +27,7 @@ public final class HistoryFigures {
             case "start" -> measure(false, args.length > 1 ? Integer.parseInt(args[1]) : 5_000_000);
             case "download" -> measure(true, args.length > 1 ? Integer.parseInt(args[1]) : 200_000);
             case "unsealed" -> measureUnsealed(args.length > 1 ? Integer.parseInt(args[1]) : 300_000);
-            case "sealing" -> seal(new NodeFolder(Path.of(args[1])));
+            
             case "starting" -> start(new NodeFolder(Path.of(args[1])));
             case "downloading" -> download(new NodeFolder(Path.of(args[1])), Integer.parseInt(args[2]));
             default ->
@@ -63,7 +63,7 @@ public final class HistoryFigures {
         Path root = Files.createTempDirectory("omerta-history-");
         try (V3Network net = new V3Network(root)) {
             LongHistory.writeUnsealed(founded(net), payments);
-            run("sealing", net.folder("founder").root().toString());
+            run("starting", net.folder("founder").root().toString());
         } finally {
             StoreFolders.remove(root);
         }
@@ -101,28 +101,8 @@ public final class HistoryFigures {
         try (RunningNode node = node(folder)) {
             node.ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
             node.ledger().read(ledger -> ledger.node().archive().digest());
-            print("ready after %.1f CPU s, with %d MiB of heap", cpuSeconds(), heapMib());
+            print("ready after %.1f CPU s, with %d MiB of heap and %,d unsealed slots", cpuSeconds(), heapMib(), node.ledger().read(ledger -> ledger.node().history().slots().unsealed().size()));
         }
-    }
-
-    /** The node is the steward and the sole witness, so it pays while it works off its backlog. */
-    private static void seal(NodeFolder folder) throws InterruptedException {
-        try (RunningNode node = node(folder)) {
-            node.ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
-            print("paid after %.1f CPU s, with %d MiB of heap", cpuSeconds(), heapMib());
-            int unsealed = unsealed(node);
-            for (int before = Integer.MAX_VALUE; unsealed < before; unsealed = unsealed(node)) {
-                print("%,d unsealed after %.1f CPU s", unsealed, cpuSeconds());
-                before = unsealed;
-                Thread.sleep(3_000);
-            }
-            print("at rest with %d MiB of heap", heapMib());
-        }
-    }
-
-    private static int unsealed(RunningNode node) {
-        return node.ledger()
-                .read(ledger -> ledger.node().history().slots().unsealed().size());
     }
 
     private static void download(NodeFolder folder, int statements) throws InterruptedException {

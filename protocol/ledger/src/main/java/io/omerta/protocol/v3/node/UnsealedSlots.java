@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
 import java.util.ArrayDeque;
@@ -11,8 +12,11 @@ import java.util.function.Consumer;
 
 /** The unsealed slots that a duty has yet to look at, and what a node does when there are many. */
 public final class UnsealedSlots {
-    /** A witness or steward with so many slots to sign for does not wait for its pause, and signs for no more in one input. */
-    static final int PORTION = 20_000;
+    /** A witness or steward with so many slots to sign for does not wait for its pause. */
+    static final int MANY = 20_000;
+
+    /** It then signs for so many in a second, which leaves most of that second to other inputs. */
+    static final int PORTION = 2 * Reader.IDS_MAX;
 
     /** A change of the term reviews all unsealed slots in one input. For so many, its notes fit the default heap. */
     public static final int SLOTS_MAX = 400_000;
@@ -35,13 +39,13 @@ public final class UnsealedSlots {
                 SLOTS_MAX);
     }
 
-    /** The pause between two portions is short, and lets other inputs in. */
+    
     static long pauseMillis(Collection<Slot> due, long usualMillis) {
-        return due.size() < PORTION ? usualMillis : Math.min(usualMillis, Millis.SECOND);
+        return due.size() < MANY ? usualMillis : Math.min(usualMillis, Millis.SECOND);
     }
 
     static List<Slot> portion(Collection<Slot> due) {
-        return due.stream().limit(PORTION).toList();
+        return due.stream().limit(due.size() < MANY ? MANY : PORTION).toList();
     }
 
     void add(Slot slot) {
@@ -59,7 +63,7 @@ public final class UnsealedSlots {
 
     void clear() {
         isNew = false;
-        if (changed.size() > PORTION) {
+        if (changed.size() > MANY) {
             changed = new ArrayDeque<>(); // a queue never shrinks
         }
         changed.clear();

@@ -38,19 +38,19 @@ class UnsealedSlotsIT {
     void manySlotsAreDecidedAndSealedInPortionsWithoutThePausesAndFewWait() {
         club.isolate(steward);
         pay(1);
-        pay(UnsealedSlots.PORTION - 1);
+        pay(UnsealedSlots.MANY - 1);
         club.run(Club.HOUR);
-        assertEquals(UnsealedSlots.PORTION - 1, steward.slots().unsealed().size());
+        assertEquals(UnsealedSlots.MANY - 1, steward.slots().unsealed().size());
         steward.run(node -> node.abstain(Set.of(Role.WITNESS, Role.STEWARD), club.now()));
-        pay(UnsealedSlots.PORTION + 4);
+        pay(UnsealedSlots.MANY);
         steward.restart();
 
         steward.run(node -> node.abstain(Set.of(), club.now()));
-        assertEquals(UnsealedSlots.PORTION + 3, steward.slots().unsealed().size());
-        assertEquals(2 * UnsealedSlots.PORTION, steward.firm().account(payer.id).length());
+        assertEquals(2 * UnsealedSlots.MANY - 1 - UnsealedSlots.PORTION, steward.slots().unsealed().size());
+        assertEquals(UnsealedSlots.MANY + UnsealedSlots.PORTION, steward.firm().account(payer.id).length());
 
         club.run(Club.HOUR);
-        assertEquals(3, steward.slots().unsealed().size());
+        assertEquals(2 * UnsealedSlots.MANY - 1 - 10 * UnsealedSlots.PORTION, steward.slots().unsealed().size());
         assertEquals(steward.ledger().account(payer.id), steward.firm().account(payer.id));
     }
 
