@@ -27,7 +27,7 @@ public final class HistoryFigures {
             case "start" -> measure(false, args.length > 1 ? Integer.parseInt(args[1]) : 5_000_000);
             case "download" -> measure(true, args.length > 1 ? Integer.parseInt(args[1]) : 200_000);
             case "unsealed" -> measureUnsealed(args.length > 1 ? Integer.parseInt(args[1]) : 300_000);
-            
+
             case "starting" -> start(new NodeFolder(Path.of(args[1])));
             case "downloading" -> download(new NodeFolder(Path.of(args[1])), Integer.parseInt(args[2]));
             default ->
@@ -101,7 +101,13 @@ public final class HistoryFigures {
         try (RunningNode node = node(folder)) {
             node.ledger().pay(PeerId.of(new byte[PeerId.BYTES]), 1);
             node.ledger().read(ledger -> ledger.node().archive().digest());
-            print("ready after %.1f CPU s, with %d MiB of heap and %,d unsealed slots", cpuSeconds(), heapMib(), node.ledger().read(ledger -> ledger.node().history().slots().unsealed().size()));
+            print(
+                    "ready after %.1f CPU s, with %d MiB of heap and %,d unsealed slots",
+                    cpuSeconds(),
+                    heapMib(),
+                    node.ledger()
+                            .read(ledger ->
+                                    ledger.node().history().slots().unsealed().size()));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.omerta.protocol.v3.node;
 
-import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.statement.Reader;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +39,6 @@ public final class UnsealedSlots {
                 SLOTS_MAX);
     }
 
-    
     static long pauseMillis(Collection<Slot> due, long usualMillis) {
         return due.size() < MANY ? usualMillis : Math.min(usualMillis, Millis.SECOND);
     }

@@ -46,11 +46,17 @@ class UnsealedSlotsIT {
         steward.restart();
 
         steward.run(node -> node.abstain(Set.of(), club.now()));
-        assertEquals(2 * UnsealedSlots.MANY - 1 - UnsealedSlots.PORTION, steward.slots().unsealed().size());
-        assertEquals(UnsealedSlots.MANY + UnsealedSlots.PORTION, steward.firm().account(payer.id).length());
+        assertEquals(
+                2 * UnsealedSlots.MANY - 1 - UnsealedSlots.PORTION,
+                steward.slots().unsealed().size());
+        assertEquals(
+                UnsealedSlots.MANY + UnsealedSlots.PORTION,
+                steward.firm().account(payer.id).length());
 
         club.run(Club.HOUR);
-        assertEquals(2 * UnsealedSlots.MANY - 1 - 10 * UnsealedSlots.PORTION, steward.slots().unsealed().size());
+        assertEquals(
+                2 * UnsealedSlots.MANY - 1 - 10 * UnsealedSlots.PORTION,
+                steward.slots().unsealed().size());
         assertEquals(steward.ledger().account(payer.id), steward.firm().account(payer.id));
     }
 
