@@ -77,7 +77,7 @@ final class ClubSteward {
 
     /** The members have agreed on one of several handovers. */
     void noteInOffice(Term handover) {
-        if (inOffice() != club.node(handover.steward())) {
+        if (handover.key() == null && inOffice() != club.node(handover.steward())) {
             note(ClubPlan.Kind.BECOMES_STEWARD, club.node(handover.steward()), club.node(handover.signer()));
         }
     }
@@ -143,6 +143,7 @@ final class ClubSteward {
         boolean expels = intention.kind() == ClubPlan.Kind.IS_EXPELLED;
         boolean isPossible = expels
                 ? staysLinkedWithout(member)
+                        && office(steward).removalRefusal(peer).isEmpty()
                 : club.areNeighbours(steward, member)
                         && !unwanted.get(member)
                         && office(steward).termRefusal(false).isEmpty();

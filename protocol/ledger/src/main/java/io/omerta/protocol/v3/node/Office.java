@@ -167,6 +167,7 @@ public final class Office {
         if (members.contains(author.id())) {
             throw new IllegalArgumentException("the steward has to be on the list");
         }
+        members.forEach(member -> require(removalRefusal(member)));
         for (PeerId member : members) {
             restore.keep(member);
             List<Hash> named = known.openings(publishAt(nowMillis));
@@ -270,6 +271,17 @@ public final class Office {
         return hindrance()
                 .or(() ->
                         steward.isInOffice() ? Optional.empty() : Optional.of("this node has not opened its term yet"));
+    }
+
+    /** Why the removal of a member would not hold. A handover cannot be taken back, and would make it the steward all the same. */
+    public Optional<String> removalRefusal(PeerId member) {
+        return history.offices().proposed().stream()
+                .filter(term ->
+                        term.signer().equals(author.id()) && term.steward().equals(member))
+                .findAny()
+                .map(
+                        term -> "the handover to " + member
+                                + " waits for sign-offs, and would still make it the steward. Force a term if the witnesses are gone; otherwise let it begin, and appoint another steward");
     }
 
     /** Why this node would now sign no term, as the steward or to be appointed. */

@@ -398,6 +398,27 @@ class TermsTest {
     }
 
     @Test
+    void aSuccessorIsExpelledOnlyAfterAForcedTerm() {
+        PeerId successor = club.get(1).id;
+        gather(0, 1);
+        steward.propose(ids(1, 0, 2, 3), false);
+        club.run(Club.HOUR);
+
+        IllegalStateException refusal =
+                assertThrows(IllegalStateException.class, () -> steward.remove(successor, true));
+        steward.propose(ids(0, 2, 3, 4), true);
+        steward.remove(successor, true);
+        // Witnesses that the successor reaches first would still sign off for it.
+        gather(0, 2, 3);
+        gather(0, 1, 2, 3, 4, 5, 6);
+        club.run(Club.HOUR);
+
+        assertTrue(refusal.getMessage().contains("would still make it the steward"), refusal::getMessage);
+        assertEquals(steward.id, payee.history().roll().steward());
+        assertFalse(payee.lists(successor));
+    }
+
+    @Test
     void aNoticeCarriesTheBatchesOfAnAppointment() {
         List<Statement> forks = IntStream.range(0, 1_300)
                 .mapToObj(i -> steward.identity.author.removal(null, club.get(5).id, false, i, List.of()))
