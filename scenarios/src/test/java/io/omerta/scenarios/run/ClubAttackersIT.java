@@ -181,19 +181,17 @@ class ClubAttackersIT {
         assertEquals(Outcome.HELD, Runs.verdict(run, "members-connected").outcome());
     }
 
-    @Test
-    void ownersAgreeOnOneOfTheTwoHandoversOfATwoHeadedSteward() {
-        RunOutcome run = Runs.run(Runs.scenario("""
-        schema_version: 3
-        name: two-handovers
-        seed: 1267526032
-        replications: 1
-        network: {preset: omerta, nodes: 7}
-        workload:
-          type: club
-          handover: 0.1
-          faulty: [{nodes: [node_3], behaviour: two-headed-consumer, after: 3 d}]
-        """));
+    /** Two handovers of one steward; an appointment that a restored member forgets; an expulsion during a handover. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1267526032 | 7 | handover: 0.1, faulty: [{nodes: [node_3], behaviour: two-headed-consumer, after: 3 d}]
+        787956409  | 7 | handover: 1E-38, owners_intervene: true, hardships: {rollback: 0.2}, \
+            faulty: [{nodes: {count: 1}, behaviour: twice-locking-consumer}, {nodes: [node_3], behaviour: two-headed-consumer}]
+        144095257  | 6 | handover: 0.1, expulsion: 0.03, ledger: {newcomer_grant: 1}
+        """)
+    void theMembersEndUnderOneStewardAndWithoutTheExpelled(long seed, int nodes, String keys) {
+        RunOutcome run = Runs.run(Runs.scenario("{schema_version: 3, name: stewards, replications: 1, seed: " + seed
+                + ", network: {preset: omerta, nodes: " + nodes + "}, workload: {type: club, " + keys + "}}"));
 
         assertEquals(1, Runs.metrics(run).get("club.good"), run.result().verdicts()::toString);
     }

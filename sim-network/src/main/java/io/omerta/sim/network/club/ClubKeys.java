@@ -60,6 +60,13 @@ final class ClubKeys {
         return invites[node] == appointments;
     }
 
+    /** Whether a member's invite would make another follow something else, without going back behind an appointment. */
+    boolean hasOtherInvite(int inviter, int node) {
+        return invites[inviter] >= invites[node]
+                && !Objects.equals(
+                        presentChoice(inviter).term(), presentChoice(node).term());
+    }
+
     /** What a node follows when it starts. */
     Choice choice(int node) {
         return choices[node];

@@ -18,7 +18,6 @@ import io.omerta.sim.stats.Observation;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -92,7 +91,6 @@ final class ClubOwners {
         IntStream present = club.plan
                 .members()
                 .filter(node -> club.isHonest(node)
-                        && hasNewestInvite(node)
                         && !steward.isUnwanted(node)
                         && club.ledger(node).isPresent()
                         && !club.plan.hasBeenAway(node, ClubPlan.Kind.LEAVES, 0, minute));
@@ -108,19 +106,17 @@ final class ClubOwners {
         }
     }
 
-    /** A steward has handed over twice, as an attacker or after a restore. Appointments have their own invites. */
+    /** A steward has handed over twice, or a restore has made a member forget an appointment whose invite nobody hands out any more. */
     private void settle(Schism schism) {
-        Term last = schism.chosen().getLast();
-        for (int node : schism.strays()) {
-            if (last.key() == null
-                    && club.isRunning(node)
-                    && !Objects.equals(last.id(), club.keys.choice(node).term())) {
-                meets(node).filter(schism.inviters()::contains).findFirst().ifPresent(inviter -> {
-                    follow(node, inviter);
-                    steward.noteInOffice(last);
-                });
-            }
-        }
+        schism.strays().stream()
+                .filter(club::isRunning)
+                .forEach(node -> meets(node)
+                        .filter(other -> schism.inviters().contains(other) && club.keys.hasOtherInvite(other, node))
+                        .findFirst()
+                        .ifPresent(inviter -> {
+                            follow(node, inviter);
+                            steward.noteInOffice(schism.chosen().getLast());
+                        }));
     }
 
     private IntStream meets(int node) {
