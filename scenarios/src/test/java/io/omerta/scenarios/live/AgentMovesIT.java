@@ -73,6 +73,50 @@ class AgentMovesIT {
         assertEquals(expected, after(node, steps).get(metric), 1e-6);
     }
 
+    /** The secret payment has lost its slot to the second. Once it counts, the last is unaffordable and burns no fee. */
+    @ParameterizedTest
+    @CsvSource({"secret, 0.003", "second, 0.004"})
+    void aRepeatPaysOnlyWhatItsChainHasNot(String repeated, double burnt) {
+        String steps = "order_abstain roles: payer; move_pay name: secret, to: node_5, amount: 60 cr, told: ''; "
+                + "move_pay name: second, to: node_5, amount: 1 cr; "
+                + "move_repeat name: again, after: second, entry: " + repeated + "; "
+                + "move_pay name: last, after: again, to: node_5, amount: 60 cr";
+
+        assertEquals(burnt, after("node_6", steps).get("money.burnt"), 1e-6);
+    }
+
+    /** The rental has used little of its lock of 3 cr. If the top-up pays the rest, the last payment is unaffordable and burns no fee. */
+    @ParameterizedTest
+    @CsvSource({"3 cr, 0.002", "1 cr, 0.003"})
+    void aTopUpRaisesWhatALockPays(String total, double burnt) {
+        String steps = "wait; wait; stop reason: DONE; move_top_up name: more, after: e1, lock: e1, total: " + total
+                + "; move_pay name: last, after: more, to: node_6, amount: 98 cr";
+
+        assertEquals(
+                burnt,
+                held(taking("node_4", steps, ""), "workload.ledger.admitted=[node_4]")
+                        .get("money.burnt"),
+                1e-6);
+    }
+
+    /** Two of the four witnesses withhold their testimony, so the rental's lock waits for the move. */
+    @ParameterizedTest
+    @CsvSource({
+        "node_2, move_testify, true",
+        "node_6, move_testify, false",
+        "node_0, move_seal, true",
+        "node_6, move_seal, false"
+    })
+    void aTestimonyOrSealMakesALockFirmOnlyFromItsOffice(String node, String move, boolean isFirm) {
+        String withhold = "{do: withhold, at: 1 min}";
+        String steps = "wait; wait; wait; " + move + " entry: e1";
+        Map<String, Double> seen = node.equals("node_2")
+                ? after(node, "order_abstain roles: witness; " + steps, agent("node_1", withhold, ""))
+                : after(node, steps, agent("node_1, node_2", withhold, ""));
+
+        assertEquals(isFirm, seen.get("books.time_to_firm") > 0);
+    }
+
     @ParameterizedTest
     @CsvSource({"witness, 0", "payer steward, 100"})
     void aNodeAbstainsOnlyInTheRolesNamed(String roles, int firmPercent) {
