@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sweeps, sensitivity analyses and searches of a function whose answers are known. */
@@ -192,6 +193,17 @@ class DesignsIT {
         assertEquals("economy.x", table("indices").getFirst().get("factor").asText());
         assertEquals(1, table("indices").getFirst().get("value").asDouble(), 1e-9);
         assertTrue(table("indices").getFirst().get("low").asDouble() < 0.9, "eight points give no certainty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, true", "5, false"})
+    void aLatinHypercubeSaysWhyItHasNoCorrelation(int points, boolean isMissing) throws IOException {
+        write("sweep: {metrics: [value], " + CUBE + "}");
+
+        user.omerta(0, "sweep ~/f.yaml", "sweep.points=" + points);
+
+        assertEquals(isMissing, table("indices").getFirst().get("value").isNull());
+        assertEquals(isMissing, user.read("out/latest/index.html").contains("or with fewer than 5 points"));
     }
 
     @ParameterizedTest

@@ -150,7 +150,11 @@ final class Indices {
                 });
         int[] order = descending(rank);
         String caption =
-                "The rank correlation that is left once the other factors are accounted for (PRCC), with its confidence interval: 1 if the metric always rises with the factor, -1 if it always falls. Listed values count in their order. An effect that rises and falls does not show.";
+                "The rank correlation that is left once the other factors are accounted for (PRCC), with its confidence interval: 1 if the metric always rises with the factor, -1 if it always falls. Listed values count in their order. An effect that rises and falls does not show."
+                        + (rank.values().stream().anyMatch(estimate -> Double.isNaN(estimate.value()))
+                                ? " A value is missing if the metric is constant, if the other factors determine this one, or with fewer than "
+                                        + RankCorrelation.pairsMin(columns.size() - 1) + " points."
+                                : "");
         table(
                 "correlation",
                 response,

@@ -43,7 +43,7 @@ public final class RankCorrelation {
         int[] pairs =
                 IntStream.range(0, y.length).filter(i -> Double.isFinite(y[i])).toArray();
         int free = pairs.length - others.size();
-        double r = free < PAIRS_MIN
+        double r = pairs.length < pairsMin(others.size())
                 ? Double.NaN
                 : coefficient(
                         ranks(x, pairs),
@@ -65,6 +65,11 @@ public final class RankCorrelation {
                 level,
                 "Fisher z",
                 pairs.length);
+    }
+
+    /** The fewest pairs that give a {@link #partial} correlation. */
+    public static int pairsMin(int others) {
+        return PAIRS_MIN + others;
     }
 
     /** Less their mean. */
