@@ -76,6 +76,18 @@ class DiskBacklogTest {
     }
 
     @Test
+    void itShowsNoUncommittedRowOfTheNextTable() {
+        try (DiskStore store = DiskStore.open(folder)) {
+            Map<Long, Long> next = store.backlog("rows.more", Codec.LONG, Codec.LONG);
+            next.putAll(rows(5));
+            backlog(store).putAll(rows(3));
+
+            assertSameInOrder(rows(5), next);
+            assertSameInOrder(rows(3), backlog(store));
+        }
+    }
+
+    @Test
     void aStartReadsNoRowAndAnEqualRowIsNoChange() {
         try (DiskStore store = DiskStore.open(folder)) {
             backlog(store).putAll(rows(600));
@@ -95,7 +107,7 @@ class DiskBacklogTest {
 
     @Test
     void theSummaryOfAnEarlierFormatOpensWholeForAReaderAndAWriter() {
-        Map<Long, Long> rows = rows(600);
+        Map<Long, Long> rows = rows(DiskTable.CHANGES_MAX * 4 / 3); // so part of the index waits in the draft
         try (DiskStore store = DiskStore.open(folder)) {
             Map<Long, Long> summary = store.summary("rows", Codec.LONG, Codec.LONG);
             summary.putAll(rows);
