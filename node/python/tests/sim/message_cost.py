@@ -145,6 +145,6 @@ MODELS = {"Tokens": Tokens, "Gossip": Gossip}
 if __name__ == "__main__":
     argument = sys.argv[1] if sys.argv[1:] else "1"
     if argument in MODELS:
-        sim.serve(type("Node", (MODELS[argument], Omerta), {}))
+        sim.serve(type("Node", (MODELS[argument], Omerta), {}), batches=True)
     else:
         compare(int(argument))

@@ -70,7 +70,7 @@ def listens(node_class: type[Node]) -> bool | None:
 class Host:
     """Holds the nodes, and turns each event into an array of effects."""
 
-    def __init__(self, node_class: type[Node], batches: bool = True) -> None:
+    def __init__(self, node_class: type[Node], batches: bool = False) -> None:
         self.node_class = node_class
         self.batches = batches
         self.listens = listens(node_class)
@@ -221,10 +221,11 @@ def debug(host: Host, path: str) -> None:
                     print(f"violated {effect['id']}: {effect['detail']}", file=sys.stderr)
 
 
-def serve(node_class: type[Node], *, batches: bool = True) -> None:
+def serve(node_class: type[Node], *, batches: bool = False) -> None:
     """Answers Omerta's events until it closes standard input, or those in the file `OMERTA_EVENTS`.
 
-    From here on, `print` goes to standard error. With `batches`, events come several at a time, with the same results.
+    From here on, `print` goes to standard error. With `batches`, events come several at a time, which is faster and
+    gives the same results. But a replication that prints, raises or hangs then runs again, with its side effects.
     """
     sys.set_int_max_str_digits(0)
     host = Host(node_class, batches)

@@ -178,6 +178,34 @@ class BatchesIT {
     }
 
     @Test
+    void aModelThatDoesNotAskForBatchesRepeatsNoStepWhenItPrints() throws IOException {
+        user.write("diary.py", """
+                import sys
+                from omerta import sim
+
+                class Diarist(sim.Node):
+                    def start(self) -> None:
+                        for tick in range(20):
+                            self.after(tick / 100, self.write, tick)
+
+                    def write(self, tick: int) -> None:
+                        with open(f"{sys.argv[1]}.txt", "a") as rows:
+                            rows.write("step\\n")
+                        if sys.argv[1] == "loud" and tick == 10:
+                            print("half way")
+
+                sim.serve(Diarist)
+                """);
+        for (String manner : List.of("quiet", "loud")) {
+            user.omerta(0, "run ~/s.yaml", "workload.command=[python3, diary.py, " + manner + "]");
+        }
+
+        assertEquals(
+                user.read("quiet.txt").lines().count(),
+                user.read("loud.txt").lines().count());
+    }
+
+    @Test
     void savedEventsAreSingleOnes() throws IOException {
         user.omerta(0, "events ~/s.yaml --to ~/batches.jsonl");
         user.write("s.yaml", SCENARIO.replace("batches", "alone"));
