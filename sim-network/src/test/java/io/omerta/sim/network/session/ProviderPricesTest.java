@@ -2,8 +2,11 @@ package io.omerta.sim.network.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.v3.LedgerCommand.Reprice;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import org.junit.jupiter.api.Test;
 
 class ProviderPricesTest {
@@ -31,5 +34,15 @@ class ProviderPricesTest {
         assertEquals(100, prices.quote(1, session));
         assertEquals(400, prices.quote(2, session));
         assertEquals(300, prices.quote(1, Hash.ofWords(0, 0, 0, 2)));
+    }
+
+    @Test
+    void trustThatIsGivenAfterTheLastRentalExcusesNoLoss() {
+        PeerId consumer = new SimulatedIdentities(1).signer(0).peerId();
+        prices.trusted(1, new PeerCommand.Trust(consumer, 5));
+        prices.rentalEnded(1);
+        prices.trusted(1, new PeerCommand.Trust(consumer, 900));
+
+        assertEquals(5, prices.trustedMicros(1, consumer));
     }
 }
