@@ -2,9 +2,11 @@ package io.omerta.node.database;
 
 import io.omerta.node.store.JournalException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
@@ -18,9 +20,9 @@ public final class NativeCode {
 
     /**
      * @param fallback is used if the temporary folder is full, or holds no programs
-     * @return whichever of the two other native code can be unpacked into
+     * @return whichever of the two has worked
      */
-    public static synchronized Path load(Path fallback) {
+    static synchronized Path load(Path fallback) {
         String reason = "";
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         for (Path parent : List.of(temporary, fallback)) {
@@ -43,17 +45,35 @@ public final class NativeCode {
                 null);
     }
 
+    /** Lets another library unpack itself where RocksDB could. */
+    public static <T> T load(Path fallback, Function<Path, T> loader) {
+        try {
+            Path folder = Files.createTempDirectory(load(fallback), "omerta-native-");
+            try {
+                return loader.apply(folder);
+            } finally {
+                remove(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static void unpackAndLoad(Path folder) throws IOException {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
             RocksDB.loadLibrary();
         } finally {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(folder);
+            remove(folder);
         }
+    }
+
+    private static void remove(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(folder);
     }
 }

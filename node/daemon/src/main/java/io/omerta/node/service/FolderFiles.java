@@ -48,6 +48,6 @@ record FolderFiles(Identity identity, LivePeer.Self self, Optional<PastMoney> pa
         boolean hasBootstrap = parts.read("bootstrap", folder::introduced).isPresent();
         return identity.filter(any -> hasTerms && hasBootstrap)
                 .flatMap(own ->
-                        parts.read("chain", () -> new FolderFiles(own, PeerSetup.self(folder, own, config), past)));
+                        parts.read("chain", () -> new FolderFiles(own, PeerSetup.running(folder, own, config), past)));
     }
 }

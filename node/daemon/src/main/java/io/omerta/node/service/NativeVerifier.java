@@ -36,11 +36,12 @@ final class NativeVerifier implements Verifier {
 
     /** @throws NodeRefusedException if this computer cannot run the library */
     NativeVerifier(Path nodeFolder, int keysMax) {
-        // The library tries only once in a process, so it gets a folder that has just worked.
-        System.setProperty(
-                "org.conscrypt.native.workdir", NativeCode.load(nodeFolder).toString());
+        // The library tries only once in a process, so it gets a private folder in a place that has just worked.
         try {
-            this.provider = Conscrypt.newProvider();
+            this.provider = NativeCode.load(nodeFolder, folder -> {
+                System.setProperty("org.conscrypt.native.workdir", folder.toString());
+                return Conscrypt.newProvider();
+            });
         } catch (UnsatisfiedLinkError e) {
             throw new NodeRefusedException(
                     "the native library for signatures cannot be loaded (" + e.getMessage()

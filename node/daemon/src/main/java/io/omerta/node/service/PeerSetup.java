@@ -9,6 +9,7 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.store.ChainArchive;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.v3.node.TrustLimits;
 import java.io.IOException;
@@ -21,7 +22,16 @@ final class PeerSetup {
 
     /** What the peer of a folder is, as it runs and as it is replayed. */
     static LivePeer.Self self(NodeFolder folder, Identity identity, NodeConfig config) {
-        var inProtocol = NodeFolder.inProtocol(identity.signer(), folder.verifier(config));
+        return self(folder, identity, config, NodeFolder.inProtocol(identity.signer()));
+    }
+
+    /** The same for a node that runs. It alone takes enough statements to be worth native code. */
+    static LivePeer.Self running(NodeFolder folder, Identity identity, NodeConfig config) {
+        return self(folder, identity, config, NodeFolder.inProtocol(identity.signer(), folder.verifier(config)));
+    }
+
+    private static LivePeer.Self self(
+            NodeFolder folder, Identity identity, NodeConfig config, NodeIdentity inProtocol) {
         NetworkTerms terms = folder.networkTerms();
         return new LivePeer.Self(
                 inProtocol,

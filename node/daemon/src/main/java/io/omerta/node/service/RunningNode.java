@@ -298,7 +298,7 @@ public final class RunningNode implements AutoCloseable {
     }
 
     private LivePeer.Self ownPeer() {
-        return PeerSetup.self(start.folder(), identity, config());
+        return PeerSetup.running(start.folder(), identity, config());
     }
 
     private UdpMesh openMesh(LinkListener listener) {

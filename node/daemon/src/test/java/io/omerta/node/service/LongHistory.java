@@ -66,7 +66,7 @@ final class LongHistory {
 
     private static void fill(NodeFolder folder, boolean isGenuine, Consumer<LongHistory> past) {
         LivePeer.Self self =
-                PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.read(folder.config()));
+                PeerSetup.running(folder, folder.identity(null, new SecureRandom()), NodeConfig.read(folder.config()));
         try (DiskStore store = DiskStore.open(folder.root())) {
             LongHistory history = new LongHistory(self, store, isGenuine);
             past.accept(history);
