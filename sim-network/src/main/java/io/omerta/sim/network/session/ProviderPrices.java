@@ -6,7 +6,6 @@ import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.v3.LedgerCommand.Reprice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -18,13 +17,15 @@ final class ProviderPrices {
 
     private record Sale(int provider, Hash session) {}
 
+    private record Debtor(int provider, PeerId consumer) {}
+
     private final long usualMicros;
     private final long memberTrustSeconds;
     private final Map<Integer, Long> present = new TreeMap<>();
     private final Map<Integer, Long> highest = new TreeMap<>();
     private final Map<Integer, Long> judged = new TreeMap<>();
-    private final Map<Integer, Map<PeerId, Long>> trusted = new TreeMap<>();
-    private final Map<Integer, Map<PeerId, Long>> judgedTrust = new TreeMap<>();
+    private final Map<Debtor, Long> trusted = new LinkedHashMap<>();
+    private final Map<Debtor, Long> judgedTrust = new LinkedHashMap<>();
     private final SequencedMap<Sale, Long> quotes = new LinkedHashMap<>();
 
     ProviderPrices(long usualMicros, long memberTrustSeconds) {
@@ -46,12 +47,12 @@ final class ProviderPrices {
     }
 
     void trusted(int node, PeerCommand.Trust order) {
-        trusted.computeIfAbsent(node, first -> new TreeMap<>()).merge(order.peer(), order.micros(), Math::max);
+        trusted.merge(new Debtor(node, order.peer()), order.micros(), Math::max);
     }
 
-    /** The highest that a node's owner has set until its last rental ended. */
+    /** The highest that a node's owner has set until that consumer's last rental ended. */
     long trustedMicros(int node, PeerId consumer) {
-        return judgedTrust.getOrDefault(node, Collections.emptyMap()).getOrDefault(consumer, 0L);
+        return judgedTrust.getOrDefault(new Debtor(node, consumer), 0L);
     }
 
     /** A session keeps its first price, since a node that restarts asks again. */
@@ -63,12 +64,13 @@ final class ProviderPrices {
         return micros;
     }
 
-    void rentalEnded(int node) {
+    void rentalEnded(int node, PeerId consumer) {
         if (highest.containsKey(node)) {
             judged.put(node, highest.get(node));
         }
-        if (trusted.containsKey(node)) {
-            judgedTrust.put(node, new TreeMap<>(trusted.get(node)));
+        Debtor debtor = new Debtor(node, consumer);
+        if (trusted.containsKey(debtor)) {
+            judgedTrust.put(debtor, trusted.get(debtor));
         }
     }
 

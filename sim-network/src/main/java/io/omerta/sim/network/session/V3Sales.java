@@ -37,7 +37,7 @@ record V3Sales(
             MoneyLock lock = reader.lock(signed);
             long servedMicros = prices.servedMicros(session.session(), machine);
             audit.served(node, lock.id(), lock.account(), total.value(), servedMicros, timeNanos);
-            asked.rentalEnded(node);
+            asked.rentalEnded(node, lock.account());
             changed.run();
         }
     }

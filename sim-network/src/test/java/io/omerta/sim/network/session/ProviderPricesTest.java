@@ -11,13 +11,15 @@ import org.junit.jupiter.api.Test;
 
 class ProviderPricesTest {
     private final ProviderPrices prices = new ProviderPrices(100, 7_200);
+    private final SimulatedIdentities identities = new SimulatedIdentities(1);
+    private final PeerId consumer = identities.signer(0).peerId();
 
     @Test
     void onlyAProvidersOwnPricesUntilItsLastRentalExcuseALoss() {
         prices.set(1, 300);
         prices.set(1, 50);
-        prices.rentalEnded(1);
-        prices.rentalEnded(2);
+        prices.rentalEnded(1, consumer);
+        prices.rentalEnded(2, consumer);
         prices.set(1, 9_000);
 
         assertEquals(new Reprice(300, 600), prices.judged(1));
@@ -37,11 +39,11 @@ class ProviderPricesTest {
     }
 
     @Test
-    void trustThatIsGivenAfterTheLastRentalExcusesNoLoss() {
-        PeerId consumer = new SimulatedIdentities(1).signer(0).peerId();
+    void trustThatIsGivenAfterAConsumersLastRentalExcusesNoLoss() {
         prices.trusted(1, new PeerCommand.Trust(consumer, 5));
-        prices.rentalEnded(1);
+        prices.rentalEnded(1, consumer);
         prices.trusted(1, new PeerCommand.Trust(consumer, 900));
+        prices.rentalEnded(1, identities.signer(2).peerId());
 
         assertEquals(5, prices.trustedMicros(1, consumer));
     }
