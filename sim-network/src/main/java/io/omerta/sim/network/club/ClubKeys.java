@@ -7,7 +7,9 @@ import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The network keys of a club's nodes. At each wake-up it does what their meshes do, by the decisions of {@link KeyAccess}. */
 final class ClubKeys {
@@ -40,6 +43,9 @@ final class ClubKeys {
 
     /** The pairs whose keys and lists do not let them connect. */
     private final boolean[][] refused;
+
+    /** The term of each appointment, by the id of its key. */
+    private final Map<String, Hash> terms = new LinkedHashMap<>();
 
     private int appointments;
     private int keys;
@@ -77,10 +83,26 @@ final class ClubKeys {
         club.nodes.order(node, new MemberCommand.Appoint(keyOf(++keys).id(), isForced));
     }
 
-    /** Its node has done so. It changes to that key, and has an invite for the others. */
+    /** Whether its node has signed that, and has not lost it since. */
+    boolean hasAsked(int node) {
+        Hash chosen = presentChoice(node).term();
+        return chosen != null
+                && club.ledger(node).map(own -> own.history().fact(chosen)).orElse(null) instanceof Fact.Term term
+                && term.key() != null
+                && term.key().id().equals(keyOf(keys).id());
+    }
+
+    /** It changes to that key, and has an invite for the others. */
     void changeKey(int node) {
         invites[node] = ++appointments;
         configure(node, presentChoice(node), keyOf(keys));
+        terms.put(keyOf(keys).id(), choices[node].term());
+    }
+
+    /** The term whose invite carries a key; null for other keys. */
+    @Nullable
+    Hash appointmentWith(String keyId) {
+        return terms.get(keyId);
     }
 
     private static SharedKey keyOf(int number) {

@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one club. It wakes the owners and the audit after each change, and is silent while nothing happens. */
 final class ClubModel implements ReplicationModel, WatchedLedgers {
-    private final Club club;
+    final Club club;
+    final ClubSteward steward;
+
     private final ClubPlan plan;
-    private final ClubSteward steward;
     private final ClubOwners owners;
     private final MembershipAudit membership;
     private final Copies copies;

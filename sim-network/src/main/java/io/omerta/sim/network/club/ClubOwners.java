@@ -76,10 +76,10 @@ final class ClubOwners {
         running()
                 .forEach(node -> steward.noteHandovers(
                         node, ledger(node).history().offices().handovers()));
-        if (appointee >= 0) {
+        if (appointee >= 0 && club.keys.hasAsked(appointee)) {
             club.keys.changeKey(appointee);
-            appointee = -1;
         }
+        appointee = -1;
         for (int round = 0; round < club.count(); round++) {
             running()
                     .filter(node -> !hasNewestInvite(node))

@@ -1,12 +1,16 @@
 package io.omerta.sim.network.club;
 
+import io.omerta.protocol.members.Choice;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.Findings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** Judges who is connected to whom in a club with expulsions. It reads the peers' lists, not the decisions that it judges. */
 final class MembershipAudit {
@@ -105,11 +109,13 @@ final class MembershipAudit {
                 newest.stewards().stream().anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
                         && Arrays.stream(staying)
                                 .noneMatch(node -> keys.of(node).key().id().equals(keyId));
-        // The invite of an appointment that has not begun carries a key that no list names yet.
         String firstId = keys.of(staying[0]).key().id();
-        boolean isAhead =
-                !newest.keyIds().contains(firstId) && !newest.keys().retired().contains(firstId);
-        String commonId = isKeyLost || isAhead ? firstId : keyId;
+        boolean isNamed =
+                newest.keyIds().contains(firstId) || newest.keys().retired().contains(firstId);
+        // The invite of an appointment that has not begun carries a key that no list names yet.
+        Hash appointment = keys.appointmentWith(firstId);
+        boolean isAhead = appointment != null && Arrays.stream(staying).anyMatch(node -> awaits(node, appointment));
+        String commonId = (isKeyLost && isNamed) || isAhead ? firstId : keyId;
         for (int node : staying) {
             connections.expect(
                     club.list(node).number() == newest.number(),
@@ -129,5 +135,17 @@ final class MembershipAudit {
                         !keys.of(node).key().id().equals(keyId),
                         club.nowNanos(),
                         () -> "the expelled " + club.name(node) + " has the newest key"));
+    }
+
+    /** Whether a node follows an appointment that has neither begun nor been overtaken, as far as it can tell. */
+    private boolean awaits(int node, Hash appointment) {
+        Choice choice = club.list(node).choice();
+        if (choice == null || !Objects.equals(appointment, choice.term())) {
+            return false;
+        }
+        History history = club.ledger(node).orElseThrow().history();
+        return history.fact(appointment) == null
+                || history.roll().terms().proposed().stream()
+                        .anyMatch(term -> term.id().equals(appointment));
     }
 }
