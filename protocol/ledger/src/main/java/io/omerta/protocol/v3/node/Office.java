@@ -273,15 +273,19 @@ public final class Office {
                         steward.isInOffice() ? Optional.empty() : Optional.of("this node has not opened its term yet"));
     }
 
-    /** Why the removal of a member would not hold. A handover cannot be taken back, and would make it the steward all the same. */
+    /**
+     * Why the removal of a member would not hold. A handover cannot be taken back, and would make it the steward all the same. After a forced
+     * term that can still happen, but the witnesses may be gone for good, and a refusal would then never end.
+     */
     public Optional<String> removalRefusal(PeerId member) {
         return history.offices().proposed().stream()
                 .filter(term ->
                         term.signer().equals(author.id()) && term.steward().equals(member))
                 .findAny()
-                .map(
-                        term -> "the handover to " + member
-                                + " waits for sign-offs, and would still make it the steward. Force a term if the witnesses are gone; otherwise let it begin, and appoint another steward");
+                .map(term -> "the handover to " + member
+                        + " waits for sign-offs, and would still make it the steward. To keep it out for good, the members appoint"
+                        + " another with \"omerta node rekey\", who removes it. A forced term lets you remove it here,"
+                        + " but that is undone if the missing sign-offs still arrive");
     }
 
     /** Why this node would now sign no term, as the steward or to be appointed. */

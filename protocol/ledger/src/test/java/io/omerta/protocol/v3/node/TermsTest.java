@@ -414,8 +414,35 @@ class TermsTest {
         club.run(Club.HOUR);
 
         assertTrue(refusal.getMessage().contains("would still make it the steward"), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains("undone if the missing sign-offs"), refusal::getMessage);
         assertEquals(steward.id, payee.history().roll().steward());
         assertFalse(payee.lists(successor));
+    }
+
+    /** As the refusal says. No statement shows whether a steward has forced its term before its handover began, or to undo that. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAnAppointmentKeepsOutASuccessorWhoseSignOffsArriveLate(boolean appoints) {
+        PeerId successor = club.get(1).id;
+        Member heir = appoints ? club.get(4) : steward;
+        gather(0, 1);
+        steward.propose(ids(1, 0, 2, 3), false);
+        gather(0, 1);
+        gather(0, 4, 5, 6);
+        if (appoints) {
+            appoint(heir, ids(4, 5, 6), true);
+        } else {
+            steward.propose(ids(0, 4, 5, 6), true);
+        }
+        heir.remove(successor, true);
+        club.run(Club.HOUR);
+        assertFalse(payee.lists(successor));
+
+        gather(1, 2, 3);
+        gather(0, 1, 2, 3, 4, 5, 6);
+
+        assertEquals(appoints ? heir.id : successor, payee.history().roll().steward());
+        assertEquals(!appoints, payee.lists(successor));
     }
 
     @Test
