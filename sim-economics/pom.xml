@@ -21,6 +21,7 @@
   <dependencies>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>sim-network</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

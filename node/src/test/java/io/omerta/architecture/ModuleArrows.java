@@ -31,7 +31,7 @@ record ModuleArrows(String root) {
             new Module("sim-core", "sim", List.of()),
             new Module("sim-network", "sim.network", List.of("sim", "protocol")),
             new Module("sim-agents", "sim.agents", List.of("protocol", "sim", "sim.network", "http.rules")),
-            new Module("sim-economics", "sim.economics", List.of("protocol", "sim", "sim.agents")),
+            new Module("sim-economics", "sim.economics", List.of("protocol", "sim", "sim.network", "sim.agents")),
             new Module("reports", "reports", List.of("sim.record", "sim.schema")),
             new Module(
                     "scenarios",
@@ -75,8 +75,9 @@ record ModuleArrows(String root) {
 
     /** These top-level classes and those nested in them. */
     static DescribedPredicate<JavaClass> named(String... names) {
-        return DescribedPredicate.describe("are named " + List.of(names), type -> List.of(names)
-                .contains(type.getName().replaceAll(".*\\.|\\$.*", "")));
+        return DescribedPredicate.describe(
+                "are named " + List.of(names),
+                type -> List.of(names).contains(type.getName().replaceAll(".*\\.|\\$.*", "")));
     }
 
     /** One rule for each module, then one that leaves no class outside the modules. */

@@ -18,10 +18,12 @@ import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.StructuralHash;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -139,6 +141,15 @@ public final class Peer implements Machine {
         } else {
             turn.toSessions(input);
         }
+        exchangeFirst.afterInput(turn);
+        ledgerHost.afterInput(turn);
+    }
+
+    /** An input that gives the ledger's node a call of the host, for a simulation in which it stands for many members. */
+    public void onLedger(long nowNanos, Consumer<LedgerNode> call, Effects effects) {
+        PeerTurn turn = new PeerTurn(setup.addresses(), sessions, observer, nowNanos, effects);
+        ledgerHost.beforeInput(turn);
+        call.accept(ledger().node());
         exchangeFirst.afterInput(turn);
         ledgerHost.afterInput(turn);
     }

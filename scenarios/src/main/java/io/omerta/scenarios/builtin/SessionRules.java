@@ -58,14 +58,14 @@ public final class SessionRules implements ScenarioRules {
             return Optional.of(key);
         }
         return RulesSchema.named(key)
-                .filter(rule -> rule.scopes().contains(ruled.scope()))
+                .filter(ruled::reads)
                 .map(rule -> RulesSchema.paths(rule).getFirst());
     }
 
     @Override
     public void check(Fields fields) {
         WorkloadSpec workload = fields.find(ScenarioSchema.WORKLOAD);
-        EconomicStudy study = fields.find(ScenarioSchema.ECONOMY);
+        EconomicStudy study = ScenarioSchema.study(fields);
         if (workload != null) {
             RulesSchema.check(
                     fields, workload instanceof Ruled ruled ? ruled : null, "the workload \"" + workload.type() + "\"");

@@ -170,6 +170,17 @@ final class NetworkSchema {
             .checking(NetworkSchema::checkOverlay)
             .checking(PathsSchema::checkPaths);
 
+    /** The same without the keys for nodes and their neighbours. The nodes are those that an earlier key has shared. */
+    static final ObjectSchema<NetworkModel> OF_SHARED_NODES = ObjectSchema.of(
+                    "a network",
+                    ROOT.keys().stream()
+                            .filter(key -> !List.of(NODES, OVERLAY).contains(key))
+                            .toList(),
+                    NetworkSchema::bind)
+            .checking(NetworkSchema::checkLaw)
+            .checking(NetworkSchema::checkShares)
+            .checking(PathsSchema::checkPaths);
+
     private NetworkSchema() {}
 
     private static SuppliedPreset define(SuppliedPreset supplied, YamlNode node, Reading reading) {
@@ -271,7 +282,8 @@ final class NetworkSchema {
     private static NetworkModel bind(Fields fields) {
         Map<String, NodeSelector> groups = fields.find(GROUPS);
         NetworkPreset preset = preset(fields);
-        Nodes nodes = Objects.requireNonNull(nodes(fields));
+        Nodes nodes = Objects.requireNonNullElseGet(
+                nodes(fields), () -> fields.reading().names().shared(Nodes.class, new Counted(2)));
         NetworkNodes.checkLocalDelays(
                 fields.get(PRESET).guessedLocalDelays(), preset, nodes, fields.span(NODES), fields.reading());
         if (fields.isGiven(BUFFER) && fields.get(CONTENTION) == Contention.NONE) {
@@ -282,7 +294,7 @@ final class NetworkSchema {
                 nodes,
                 fields.get(CONTENTION),
                 fields.get(LOSS),
-                Objects.requireNonNull(overlay(fields)),
+                Objects.requireNonNullElseGet(overlay(fields), OverlaySpec.Complete::new),
                 PathsSchema.paths(fields),
                 groups == null ? new LinkedHashMap<>() : groups,
                 TransportSchema.of(fields),

@@ -239,6 +239,7 @@ public final class ScenarioSchema {
                             RECOVERY,
                             AGENTS,
                             ECONOMY,
+                            FullNodesSchema.KEY,
                             EXPECT,
                             ATTACK,
                             FIGURES,
@@ -252,10 +253,11 @@ public final class ScenarioSchema {
                     fields -> fields)
             .withAlternatives(List.of(
                     new Alternative(List.of(NETWORK, WORKLOAD), List.of(FAULTS, RECOVERY)),
-                    new Alternative(List.of(ECONOMY), List.of())))
+                    new Alternative(List.of(ECONOMY), List.of(FullNodesSchema.KEY))))
             .checking(ScenarioSchema::checkTimes)
             .checking(ScenarioSchema::checkRecovery)
             .checking(ScenarioSchema::checkAgents)
+            .checking(FullNodesSchema::checkEconomy)
             .checking(fields -> ScenarioRules.ALL.forEach(rules -> rules.check(fields)))
             .checking(ScenarioSchema::checkComparison)
             .checking(ScenarioSchema::checkAttack)
@@ -464,8 +466,13 @@ public final class ScenarioSchema {
         return new Comparison(baseline == null ? variants.get(0).name() : baseline, draft.metrics());
     }
 
+    /** With its full nodes; null if there is none, or it has a problem. */
+    public static @Nullable EconomicStudy study(Fields fields) {
+        return fields.find(fields.isGiven(FullNodesSchema.KEY) ? FullNodesSchema.KEY : ECONOMY);
+    }
+
     private static Subject subject(Fields fields) {
-        EconomicStudy study = fields.find(ECONOMY);
+        EconomicStudy study = study(fields);
         AgentsSpec agents = fields.find(AGENTS);
         RecoverySchema.Draft recovery = fields.find(RECOVERY);
         return study == null

@@ -8,7 +8,6 @@ import io.omerta.sim.network.delay.PropagationDelays;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultInjector;
 import io.omerta.sim.network.fault.NodeSelection;
-import io.omerta.sim.network.fault.RecordedChurn;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStreams;
@@ -64,9 +63,7 @@ public final class MeshNetwork {
     public static FaultInjector strike(Network network, List<Fault> faults, RandomStreams streams) {
         FaultInjector injector = new FaultInjector(
                 network.kernel(), network.conditions(), network.control(), network.population(), streams);
-        injector.schedule(faults.stream()
-                .map(fault -> fault instanceof RecordedChurn churn ? churn.on(network.population()) : fault)
-                .toList());
+        injector.schedule(faults);
         return injector;
     }
 }

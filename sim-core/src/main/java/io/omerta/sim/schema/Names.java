@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +60,7 @@ public final class Names {
     private final Map<Kind, Map<String, Definition>> definitions = new EnumMap<>(Kind.class);
     private final Set<Kind> complete = EnumSet.noneOf(Kind.class);
     private final List<Reference> references = new ArrayList<>();
+    private final Map<Kind, Function<String, Optional<String>>> explanations = new EnumMap<>(Kind.class);
     private final Problems problems;
     private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
     private int numberedNodes = -1;
@@ -73,7 +76,11 @@ public final class Names {
 
     /** What an earlier key has {@linkplain #share shared}. */
     public <T> T shared(Class<T> type, T ifNone) {
-        return type.cast(shared.getOrDefault(type, ifNone));
+        return shared(type).orElse(ifNone);
+    }
+
+    public <T> Optional<T> shared(Class<T> type) {
+        return Optional.ofNullable(type.cast(shared.get(type)));
     }
 
     /** Defines a name; a second definition is a problem. */
@@ -157,8 +164,18 @@ public final class Names {
         }
     }
 
+    /** Gives the hints for the names of a kind that have a better one than their nearest match. */
+    public void explain(Kind kind, Function<String, Optional<String>> hints) {
+        explanations.put(kind, hints);
+    }
+
     /** Nearest match and allowed names of a kind. */
     public String hint(Kind kind, String name) {
+        Optional<String> explained =
+                explanations.getOrDefault(kind, _ -> Optional.empty()).apply(name);
+        if (explained.isPresent()) {
+            return explained.get();
+        }
         if (kind == Kind.NODE && numberedNodes >= 0) {
             return "allowed: node_0 to node_" + (numberedNodes - 1);
         }

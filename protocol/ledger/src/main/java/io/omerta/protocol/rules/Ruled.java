@@ -8,6 +8,10 @@ public interface Ruled {
     /** Which rules have a meaning in it. */
     Scope scope();
 
+    default boolean reads(ProtocolRule rule) {
+        return rule.scopes().contains(scope());
+    }
+
     RuleSet ruleSet();
 
     /** Those of a workload or study; the standard ones if it reads none. */

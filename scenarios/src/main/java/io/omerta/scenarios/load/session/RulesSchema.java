@@ -139,7 +139,7 @@ public final class RulesSchema {
     public static void check(Fields scenario, @Nullable Ruled subject, String name) {
         Written written = Objects.requireNonNullElse(scenario.find(RULES), new Written(RuleChanges.NONE, Map.of()));
         written.spans().forEach((rule, span) -> {
-            if (subject == null || !rule.scopes().contains(subject.scope())) {
+            if (subject == null || !subject.reads(rule)) {
                 scenario.reading()
                         .problem(
                                 span,

@@ -35,16 +35,18 @@ final class Admissions {
     private final Spec spec;
     private final Issuance issuance;
     private final ArrayDeque<Identity> waiting = new ArrayDeque<>();
+    private final Ledger ledger;
     private final Set<PeerId> listed;
 
     /** Whether a monetary policy says when newcomers are admitted. */
     private final boolean isPaced;
 
-    Admissions(Spec spec, Issuance issuance, Set<PeerId> listed, boolean isPaced) {
+    Admissions(Spec spec, Issuance issuance, Ledger ledger, boolean isPaced) {
         this.isPaced = isPaced;
         this.spec = spec;
         this.issuance = issuance;
-        this.listed = listed;
+        this.ledger = ledger;
+        this.listed = ledger.listed();
     }
 
     /** @param isAccepted whether a steward's owner takes it for a real person */
@@ -93,7 +95,7 @@ final class Admissions {
     }
 
     void left(Identity identity) {
-        listed.remove(identity.id);
+        ledger.setListed(identity, false);
     }
 
     boolean isListed(PeerId identity) {
@@ -107,6 +109,6 @@ final class Admissions {
 
     private void admit(Identity identity) {
         identity.isAdmitted = true;
-        listed.add(identity.id);
+        ledger.setListed(identity, true);
     }
 }

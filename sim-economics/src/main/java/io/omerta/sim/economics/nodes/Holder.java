@@ -8,14 +8,14 @@ sealed class Holder implements Account permits Identity {
     final PeerId id;
     final int number;
 
-    /** Income less spending, added up apart from the protocol's ledger. The audit compares the two. */
+    /** Its free and its locked money, as its {@link Books} have it. */
     long holdingMicros;
 
     boolean isOnline = true;
 
-    Holder(int number) {
+    Holder(int number, PeerId id) {
         this.number = number;
-        this.id = PeerId.of(Ledger.hash(number).toByteArray());
+        this.id = id;
     }
 
     @Override

@@ -84,8 +84,9 @@ final class Identity extends Holder implements Offer {
     long aheadSeconds = -1;
 
     /** @param streams of this identity alone */
-    Identity(int number, Group group, int joinedDay, Trader trader, MoneyTerms terms, RandomStreams streams) {
-        super(number);
+    Identity(
+            int number, PeerId id, Group group, int joinedDay, Trader trader, MoneyTerms terms, RandomStreams streams) {
+        super(number, id);
         this.group = group;
         this.joinedDay = joinedDay;
         this.trader = trader;

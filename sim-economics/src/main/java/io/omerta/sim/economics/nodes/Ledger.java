@@ -6,35 +6,26 @@ import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.peer.v3.Balances;
 import io.omerta.protocol.rules.RuleSet;
-import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.LedgerTerms;
-import io.omerta.protocol.v3.ledger.Pruner;
-import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Network;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.BeyondLimit;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.shared.SharedWorld;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts, the member list and the clock of an economy. It writes members' statements into one {@link History}, which every node
- * that is online would hold. Nobody signs rivals here, so the statements need no signatures, and are forgotten once they are
- * sealed and settled.
+ * The accounts, the member list and the clock of an economy. Members' statements go into its {@link Books}.
  */
 final class Ledger {
     static final double CREDIT = 1e6;
@@ -54,34 +45,24 @@ final class Ledger {
     private long createdMicros;
     private long digest;
 
-    private final Network network;
-    private final History history;
+    private final Providers providers = new Providers(this);
+    private final Books books;
     private final Stewardship stewardship;
-    private final Providers providers;
-    private final Map<Hash, Fact.Lock> open = new LinkedHashMap<>();
-    private final Pruner pruner;
 
-    /** The statements that the history has yet to forget, in their order. An outcome goes with its lock. */
-    private final List<Fact> kept = new ArrayList<>();
+    /** Null unless some members run in full. */
+    final @Nullable SharedWorld world;
 
-    private long statements;
-    private long candidates;
-    private long burntMicros;
-
-    Ledger(EventKernel kernel, NodesStudy.Rules rules, long grantMicros, RandomStream random) {
+    Ledger(
+            EventKernel kernel,
+            NodesStudy.Rules rules,
+            long grantMicros,
+            RandomStream random,
+            @Nullable SharedWorld world) {
         this.kernel = kernel;
-
-        this.network =
-                new Network(hash(-1), MoneyTerms.of(rules.protocol()), LedgerTerms.of(rules.protocol(), List.of()));
-        this.providers = new Providers(this);
-        this.history = new History(new PlainStore(), network.ledger(), Stewardship.founding(grantMicros), providers);
-        this.pruner = new Pruner(history);
-        this.stewardship = new Stewardship(this, random);
-    }
-
-    /** Stands in for a hash or a key: nothing is signed here, so it only has to be unique. */
-    static Hash hash(long number) {
-        return Hash.ofWords(number * 0x9e3779b97f4a7c15L, number, 0, 0);
+        this.world = world;
+        this.books =
+                world == null ? new UnsignedBooks(this, rules.protocol(), grantMicros) : new SignedBooks(this, world);
+        this.stewardship = new Stewardship(this, books, random);
     }
 
     long nowSeconds() {
@@ -92,9 +73,15 @@ final class Ledger {
         return (int) (kernel.now() / VirtualTime.DAY);
     }
 
-    /** The member list, which {@link Admissions} changes. */
+    /** The member list, for reading only. */
     Set<PeerId> listed() {
         return listed;
+    }
+
+    void setListed(Holder member, boolean isListed) {
+        if (isListed ? listed.add(member.id) : listed.remove(member.id)) {
+            books.listChanged(member);
+        }
     }
 
     List<Holder> accounts() {
@@ -106,12 +93,12 @@ final class Ledger {
         return digest;
     }
 
-    <H extends Holder> H open(Function<Integer, H> numbered) {
+    <H extends Holder> H open(BiFunction<Integer, PeerId, H> numbered) {
         if (accounts.size() == ACCOUNTS_MAX) {
             throw new BeyondLimit(
                     "the economy has more than " + ACCOUNTS_MAX + " identities; use fewer members or Sybil identities");
         }
-        H holder = numbered.apply(accounts.size());
+        H holder = numbered.apply(accounts.size(), books.open(accounts.size()));
         accounts.add(holder);
         return holder;
     }
@@ -131,13 +118,12 @@ final class Ledger {
         }
         createdMicros += micros;
         if (micros > 0 || note != null) { // only an admission creates money
-            stewardship.admit(receiver.id, history.ledger().account(receiver.id).grantMicros() + micros, note);
+            books.grant(receiver, history().ledger().account(receiver.id).grantMicros() + micros, note);
         }
-        add(receiver, micros);
+        note(receiver, micros);
     }
 
-    private void add(Holder holder, long micros) {
-        holder.holdingMicros += micros;
+    private void note(Holder holder, long micros) {
         digest = 31 * (31 * digest + holder.number) + micros;
     }
 
@@ -147,9 +133,10 @@ final class Ledger {
             throw overspending(micros, spendable);
         }
         if (micros > 0) {
-            enter(payer, new Fact.Payment(nextId(), payer.id, history.ledger().head(payer.id), payee.id, micros));
-            add(payer, -micros);
-            add(payee, micros);
+            books.pay(payer, payee, micros);
+            note(payer, -feeMicros());
+            note(payer, -micros);
+            note(payee, micros);
         }
     }
 
@@ -162,54 +149,28 @@ final class Ledger {
         return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " cr";
     }
 
-    private Check compareAccounts() {
-        Settled settled = settled();
-        long sum = burntMicros;
-        int differing = 0;
-        for (Holder holder : accounts) {
-            long free = settled.freeMicros(holder.id);
-            sum += free;
-            differing += free == holder.holdingMicros && free >= 0 ? 0 : 1;
-        }
+    static Check moneyAddsUp(boolean holds, String measured) {
         return new Check(
                 "money-adds-up",
                 "the ledger holds all money ever created, and each account its income less its spending",
-                sum == createdMicros && differing == 0,
-                text(sum) + " of " + text(createdMicros) + "; " + differing + " of " + accounts.size()
-                        + " accounts differ");
+                holds,
+                measured);
     }
 
     Network network() {
-        return network;
+        return books.network();
     }
 
     History history() {
-        return history;
+        return books.history();
     }
 
     Stewardship stewardship() {
         return stewardship;
     }
 
-    Hash nextId() {
-        return hash(statements++);
-    }
-
-    void publish(Fact fact) {
-        if (!history.add(fact)) {
-            throw new IllegalStateException("the ledger refuses " + fact);
-        }
-        if (fact instanceof Fact.Candidate candidate) {
-            candidates++;
-            stewardship.added(candidate);
-        }
-        if (!(fact instanceof Fact.Outcome)) {
-            kept.add(fact);
-        }
-    }
-
     MoneyTerms terms() {
-        return network.locks();
+        return network().locks();
     }
 
     RuleSet rules() {
@@ -217,7 +178,7 @@ final class Ledger {
     }
 
     Settled settled() {
-        return new Balances(history, history.ledger());
+        return new Balances(history(), history().ledger());
     }
 
     Providers providers() {
@@ -226,24 +187,17 @@ final class Ledger {
 
     /** Called before the next day changes anything, and at the end of the run. */
     void endDay() {
-        boolean hasSealed = stewardship.endDay();
-        providers.review();
-        if (hasSealed) {
-            kept.removeIf(this::prune);
-        }
-    }
-
-    private boolean prune(Fact fact) {
-        boolean isRemoved = pruner.remove(fact);
-        if (isRemoved) {
-            providers.forget(fact.id());
-        }
-        return isRemoved;
+        books.endDay();
     }
 
     /** Called daily, when it is known who is online and who signs. */
     void endTurns(int day) {
         stewardship.beginOffice(day);
+    }
+
+    /** After the last day. The judge asks what the witnesses have decided when nothing is in their way. */
+    void wakeAll() {
+        stewardship.wakeAll();
     }
 
     /** @param witnesses how many of those that the member list names are silent, besides the steward */
@@ -258,20 +212,30 @@ final class Ledger {
 
     /** What a gift takes besides its amount. */
     long feeMicros() {
-        return network.ledger().feeMicros();
+        return network().ledger().feeMicros();
     }
 
     long spendableMicros(Holder payer) {
-        return Math.min(MoneyTerms.AMOUNT_MAX, LedgerNode.spendableMicros(history, payer.id));
+        return Math.min(MoneyTerms.AMOUNT_MAX, books.spendableMicros(payer));
+    }
+
+    /** What a trader may try to lock. A node that cheats decides that for itself. */
+    long budgetMicros(Holder payer) {
+        return world != null && world.isCheating(payer.number) ? MoneyTerms.AMOUNT_MAX : spendableMicros(payer);
+    }
+
+    /** Whether no fault keeps two members apart. */
+    boolean areLinked(Holder one, Holder other) {
+        return world == null || world.areLinked(one.number, other.number);
     }
 
     /** The account's next lock, not yet signed. */
     MoneyLock draft(Holder payer, Holder payee, long micros, long rateMicros, long seconds) {
         long now = nowSeconds();
         return new MoneyLock(
-                nextId(),
+                books.draftId(),
                 payer.id,
-                history.ledger().head(payer.id),
+                history().ledger().head(payer.id),
                 payee.id,
                 micros,
                 rateMicros,
@@ -282,30 +246,24 @@ final class Ledger {
                 List.of());
     }
 
-    void lock(Holder payer, MoneyLock lock) {
-        Fact.Lock fact = new Fact.Lock(
-                lock.id(), payer.id, lock.before(), lock.provider(), lock.amountMicros(), lock.serveUntilSeconds());
-        open.put(fact.id(), fact);
-        enter(payer, fact);
+    /** Signs a draft, and returns the lock. */
+    MoneyLock lock(Holder payer, MoneyLock draft) {
+        note(payer, -feeMicros());
+        return books.lock(payer, draft);
     }
 
     void close(Holder payer, Holder payee, MoneyLock lock, long micros) {
-        publish(new Fact.Outcome(nextId(), Objects.requireNonNull(open.remove(lock.id())), micros));
-        add(payer, -micros);
-        add(payee, micros);
+        books.close(payer, payee, lock, micros);
+        note(payer, -micros);
+        note(payee, micros);
         if (payer instanceof Identity consumer) {
             consumer.spending.add(micros, nowSeconds());
             consumer.spending.micros(nowSeconds()); // drops the days that no longer count
         }
     }
 
-    private void enter(Holder payer, Fact.Entry entry) {
-        publish(entry);
-        add(payer, -network.ledger().feeMicros());
-        burntMicros += network.ledger().feeMicros();
-    }
-
     List<Observation> observations() {
+        History history = history();
         long undecided = history.slots().unsealed().stream()
                 .filter(slot -> history.slots().decided(slot) == null)
                 .count();
@@ -314,7 +272,7 @@ final class Ledger {
                         "ledger.undecided",
                         "payments, locks and closings that are not decided at the end",
                         "%",
-                        100.0 * undecided / candidates),
+                        100.0 * undecided / books.candidates()),
                 new Observation(
                         "ledger.limit_reached",
                         "locks that a provider refused at its limits, also in the warm-up",
@@ -322,11 +280,8 @@ final class Ledger {
                         (double) providers.limitsReached()));
     }
 
-    /** Compares all accounts; nothing can be paid afterwards. A run that is cut short has open locks, which are released for nothing first. */
+    /** Compares all accounts; nothing can be paid afterwards. */
     Check audit() {
-        open.values().forEach(lock -> publish(new Fact.Outcome(nextId(), lock, 0)));
-        open.clear();
-        pruner.audit();
-        return compareAccounts();
+        return books.audit(createdMicros);
     }
 }

@@ -1,11 +1,13 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Market;
 import io.omerta.sim.economics.nodes.api.Member;
 import io.omerta.sim.economics.nodes.api.Offer;
+import io.omerta.sim.network.shared.SharedWorld;
 import io.omerta.sim.random.RandomStream;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +53,9 @@ record MemberView(Identity self, NodeEconomy economy) implements Member {
 
     @Override
     public long trustMicros(PeerId peer) {
-        return self.belief.spareMicros(peer, economy.ledger.nowSeconds());
+        SharedWorld world = economy.ledger.world;
+        Belief belief = world != null && world.isInFull(self.number) ? world.belief(self.number) : self.belief;
+        return belief.spareMicros(peer, economy.ledger.nowSeconds());
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 /** The members that are online. Each identity's neighbours are a uniform sample of them that changes only as members come and go. */
 final class Neighbourhood {
     private final int size;
+    private final Ledger ledger;
     private final List<Identity> members = new ArrayList<>();
     private final boolean attackersIntrude;
 
@@ -25,7 +26,8 @@ final class Neighbourhood {
     /** The numbers of the members that may lack a neighbour. */
     private final BitSet bereft = new BitSet();
 
-    Neighbourhood(int size, NodesStudy.Rules rules) {
+    Neighbourhood(int size, NodesStudy.Rules rules, Ledger ledger) {
+        this.ledger = ledger;
         this.size = size;
         this.attackersIntrude = rules.details().contains(Detail.ATTACKERS_EVERYWHERE);
     }
@@ -137,7 +139,7 @@ final class Neighbourhood {
         int sellers = 0;
         for (int i = 0; i < neighbours.size(); i++) {
             Identity other = neighbours.get(i);
-            if (other.sells(vmSize) && other != consumer) {
+            if (other.sells(vmSize) && other != consumer && ledger.areLinked(consumer, other)) {
                 sellers++;
                 cheapest = Math.min(cheapest, other.priceMicros);
                 if (other.hasRoom(vmSize)) {

@@ -8,6 +8,8 @@ import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.economics.study.StepLoop;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.shared.FullNodesSpec;
+import io.omerta.sim.network.shared.SharedReport;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Highlights;
@@ -52,6 +54,7 @@ final class NodeEconomy implements ReplicationModel {
     private final List<Group> groups;
     private final @Nullable CreditExchange exchange;
     private final @Nullable PolicyRun policy;
+    private final @Nullable FullMembers full;
     private final boolean hasNodes;
     private final History history;
     private final EconomyReporting reporting;
@@ -75,12 +78,18 @@ final class NodeEconomy implements ReplicationModel {
         this.kernel = kernel;
         this.groups =
                 study.groups().stream().map(group -> new Group(group, teams)).toList();
+        FullNodesSpec fullNodes = study.fullNodes();
+        this.full = fullNodes == null ? null : new FullMembers(this, fullNodes, study.ruleSet(), kernel, streams);
         this.ledger = new Ledger(
-                kernel, study.rules(), study.supply().spec().grantMicros(), streams.stream("economy.witnesses"));
+                kernel,
+                study.rules(),
+                study.supply().spec().grantMicros(),
+                streams.stream("economy.witnesses"),
+                full == null ? null : full.world);
         this.cloud = new Cloud(study.cloud());
-        this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules());
+        this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules(), ledger);
         this.issuance = new Issuance(study, ledger, neighbourhood, streams.stream("economy.supply"));
-        this.admissions = new Admissions(study.admission(), issuance, ledger.listed(), study.policy() != null);
+        this.admissions = new Admissions(study.admission(), issuance, ledger, study.policy() != null);
         this.policy = study.policy() == null
                 ? null
                 : new PolicyRun(study.policy().bounds(), maker, ledger, admissions, issuance);
@@ -112,6 +121,10 @@ final class NodeEconomy implements ReplicationModel {
     public void start() {
         loop.start();
         rentals.start();
+        if (full != null) {
+            full.world.start();
+            kernel.scheduleControl(study.days() * VirtualTime.DAY + 2, "all witnesses are back", ledger::wakeAll);
+        }
         for (int i = 0; i < study.jobs().size(); i++) {
             kernel.schedule(study.jobs().get(i).atNanos(), 1, listedType, 0, i, 0, 0, null);
         }
@@ -148,6 +161,9 @@ final class NodeEconomy implements ReplicationModel {
             policy.day(day);
         }
         complaints.day();
+        if (full != null) {
+            full.day(groups);
+        }
         issuance.day();
         if (day == 0) {
             reporting.founded();
@@ -317,8 +333,13 @@ final class NodeEconomy implements ReplicationModel {
         double[][] rows = new double[founders.size()][];
         Arrays.setAll(rows, i -> new double[] {i, (double) confirmed.freeMicros(founders.get(i).id)});
         records = List.of(new Records("balances", List.of("peer", "free_ucr"), rows), MemberTable.of(groups));
+        fullReport().forEach(SharedReport::judge);
         finished = true;
         kernel.stop();
+    }
+
+    private Stream<SharedReport> fullReport() {
+        return Stream.ofNullable(full).map(members -> members.world.report());
     }
 
     @Override
@@ -341,6 +362,7 @@ final class NodeEconomy implements ReplicationModel {
     public List<Observation> observations() {
         List<Observation> all = new ArrayList<>(reporting.findings().observations(ledger.nowSeconds()));
         all.addAll(ledger.observations());
+        fullReport().forEach(report -> all.addAll(report.observations()));
         if (policy != null) {
             all.addAll(policy.observations());
         }
@@ -349,12 +371,15 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Panel> panels() {
-        return reporting.findings().panels();
+        return Stream.concat(
+                        reporting.findings().panels().stream(),
+                        fullReport().flatMap(report -> report.panels().stream()))
+                .toList();
     }
 
     @Override
     public Highlights highlights() {
-        return reporting.highlights();
+        return full == null ? reporting.highlights() : full.world.report().beside(reporting.highlights());
     }
 
     @Override
@@ -371,12 +396,14 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Check> checks() {
-        return List.of(ledger.audit());
+        return Stream.concat(Stream.of(ledger.audit()), fullReport().flatMap(report -> report.checks().stream()))
+                .toList();
     }
 
     @Override
     public List<Notice> notices() {
         List<Notice> notices = new ArrayList<>(issuance.notices());
+        fullReport().forEach(report -> notices.addAll(report.notices()));
         if (sizeMax > 1
                 && study.groups().stream()
                         .allMatch(

@@ -8,6 +8,7 @@ import io.omerta.protocol.rules.RuleSet;
 import io.omerta.sim.economics.nodes.api.Days;
 import io.omerta.sim.economics.nodes.api.SupplyKinds;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
+import io.omerta.sim.economics.nodes.api.TradingStudy;
 import io.omerta.sim.economics.nodes.supply.CreatedGrants;
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.StudyKinds;
@@ -189,7 +190,8 @@ public final class NodesSchema implements StudyKinds {
                 fields.get(SHARED),
                 fields.find(SESSION),
                 fields.get(ADMISSION),
-                fields.find(POLICY));
+                fields.find(POLICY),
+                null);
         if (study.policy() != null && !(study.supply().spec() instanceof CreatedGrants)) {
             fields.problem(
                     POLICY,
@@ -200,6 +202,7 @@ public final class NodesSchema implements StudyKinds {
         checkGroups(fields, study);
         checkShocks(fields, study);
         checkJobs(fields, study);
+        fields.reading().names().share(TradingStudy.class, study);
         return study;
     }
 

@@ -16,6 +16,7 @@ import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.Episode;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.shared.FullNodesSpec;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ record NodesStudy(
         double sharedOutages,
         @Nullable Long sessionNanos,
         Admissions.Spec admission,
-        PolicySchema.@Nullable Spec policy)
+        PolicySchema.@Nullable Spec policy,
+        @Nullable FullNodesSpec fullNodes)
         implements EconomicStudy, TradingStudy, Ruled {
     /** A lock lasts at most a day, including {@link Ledger#SLACK_SECONDS}. */
     static final long SESSION_HOURS_MAX = 21;
@@ -80,6 +82,42 @@ record NodesStudy(
         return Scope.ECONOMY;
     }
 
+    /** Full nodes read what they read in a club. */
+    @Override
+    public boolean reads(ProtocolRule rule) {
+        return Ruled.super.reads(rule) || (fullNodes != null && rule.scopes().contains(Scope.CLUB));
+    }
+
+    @Override
+    public Map<String, Integer> groupSizes() {
+        Map<String, Integer> sizes = new LinkedHashMap<>();
+        groups.forEach(group -> sizes.put(group.name(), group.finalSize()));
+        return sizes;
+    }
+
+    @Override
+    public EconomicStudy with(FullNodesSpec spec) {
+        if (rules.isPrepaid()) {
+            throw new IllegalArgumentException("no node pays for a whole session in advance; remove economy.prepaid");
+        }
+        return new NodesStudy(
+                days,
+                supply,
+                groups,
+                cloud,
+                exchange,
+                shocks,
+                jobs,
+                costs,
+                rules,
+                neighbours,
+                sharedOutages,
+                sessionNanos,
+                admission,
+                policy,
+                spec);
+    }
+
     @Override
     public RuleSet ruleSet() {
         return rules.protocol();
@@ -96,7 +134,18 @@ record NodesStudy(
                 .mapToInt(group -> group.trader().spec().attackDay())
                 .min()
                 .ifPresent(day -> episodes.add(Episode.attackFrom(day)));
+        if (fullNodes != null) {
+            fullNodes.faults().forEach(fault -> episodes.add(episode("fault", fault.at(), fault.healedAt())));
+            fullNodes
+                    .faulty()
+                    .forEach(faulty -> episodes.add(episode("faulty nodes", faulty.atNanos(), faulty.untilNanos())));
+        }
         return episodes;
+    }
+
+    private static Episode episode(String label, long fromNanos, long untilNanos) {
+        int from = (int) (fromNanos / VirtualTime.DAY);
+        return new Episode(label, from, Math.max(from + 1, (int) Math.ceilDiv(untilNanos, VirtualTime.DAY)));
     }
 
     @Override

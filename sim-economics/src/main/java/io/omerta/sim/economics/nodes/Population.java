@@ -144,8 +144,8 @@ final class Population {
     }
 
     private Identity open(Group group, Trader trader, long seed) {
-        Identity identity = ledger.open(
-                number -> new Identity(number, group, ledger.day(), trader, ledger.terms(), new RandomStreams(seed)));
+        Identity identity = ledger.open((number, id) ->
+                new Identity(number, id, group, ledger.day(), trader, ledger.terms(), new RandomStreams(seed)));
         group.identities.add(identity);
         return identity;
     }
@@ -163,6 +163,9 @@ final class Population {
             admissions.left(member);
             neighbourhood.remove(member);
             ledger.providers().left(member);
+            if (ledger.world != null) {
+                ledger.world.leave(member.number);
+            }
         }
     }
 }

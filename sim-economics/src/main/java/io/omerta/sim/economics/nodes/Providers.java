@@ -74,7 +74,7 @@ final class Providers implements History.Observer {
     Beginning offer(Session session, MoneyLock draft) {
         Provider policy = policy(session);
         boolean hasQuorum = ledger.stewardship().hasQuorum();
-        long micros = hasQuorum ? Provider.unpaidMicros(ledger.rules(), draft) : draft.amountMicros();
+        long micros = atRiskMicros(draft);
         Service service = policy.wouldServe(draft, micros, nowMillis());
         if (hasQuorum && !(service instanceof Service.Serve)) {
             makeFirm(policy);
@@ -96,7 +96,7 @@ final class Providers implements History.Observer {
         Service service = policy.serve(lock.id(), lock.amountMicros(), nowMillis());
         if (!(service instanceof Service.Serve)) {
             makeFirm(policy);
-            service = policy.serve(lock.id(), lock.amountMicros(), nowMillis() + 1_000 * wait);
+            service = policy.serve(lock.id(), atRiskMicros(lock), nowMillis() + 1_000 * wait);
         }
         if (!(service instanceof Service.Serve)) {
             throw new IllegalStateException("a provider that would serve " + lock + " answers " + service);
@@ -104,9 +104,14 @@ final class Providers implements History.Observer {
         return wait;
     }
 
+    /** What is served before a lock is firm. */
+    private long atRiskMicros(MoneyLock lock) {
+        return ledger.stewardship().hasQuorum() ? Provider.unpaidMicros(ledger.rules(), lock) : lock.amountMicros();
+    }
+
     private void makeFirm(Provider policy) {
         if (ledger.stewardship().hasQuorum()) {
-            ledger.stewardship().testify();
+            ledger.stewardship().hurry();
             policy.act(nowMillis());
         }
     }

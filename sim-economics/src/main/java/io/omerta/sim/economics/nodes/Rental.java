@@ -1,6 +1,8 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One VM of a job. */
@@ -32,6 +34,9 @@ final class Rental {
 
     /** Whether that provider already runs the VM. */
     boolean isRunning;
+
+    /** The providers that have refused a real session since it last ran or waited. */
+    final List<Identity> refusers = new ArrayList<>(0);
 
     /** Its latest session. */
     @Nullable

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each wanted VM to a provider, session by session, or to the cloud. */
-final class Rentals {
+final class Rentals implements Sessions.Listener {
     private final NodesStudy study;
     private final EventKernel kernel;
     private final Ledger ledger;
@@ -45,7 +45,7 @@ final class Rentals {
         this.views = views;
         // Never scheduled. A trace covers the declared types, so stored runs replay only with this one.
         kernel.eventType("economy: witnesses no longer needed", (target, source, a, b, c, body) -> {});
-        this.sessions = new Sessions(study, kernel, ledger, issuance, views, this::ended);
+        this.sessions = new Sessions(study, kernel, ledger, issuance, views, this);
         this.sessionSeconds = study.sessionSeconds();
     }
 
@@ -140,6 +140,7 @@ final class Rentals {
             return false;
         }
         rental.loseProvider();
+        rental.refusers.clear();
         rental.queuedSeconds += seconds;
         after(seconds, queuedType(), consumer, rental);
         return true;
@@ -164,13 +165,16 @@ final class Rentals {
 
     /** Its budget is for one machine, as prices are. */
     private Job job(Rental rental, long leftSeconds) {
-        return new Job(Math.min(leftSeconds, sessionSeconds), ledger.spendableMicros(rental.consumer) / rental.size);
+        return new Job(Math.min(leftSeconds, sessionSeconds), ledger.budgetMicros(rental.consumer) / rental.size);
     }
 
     /** Asks the provider that runs the VM, or that a listed job names. */
     private Flow askFirst(Rental rental, Identity provider, Job job) {
         boolean isOwn = provider == rental.consumer;
-        if (!isOwn && !provider.sells(rental.size)) {
+        if (!isOwn
+                && (!provider.sells(rental.size)
+                        || !ledger.areLinked(rental.consumer, provider)
+                        || rental.refusers.contains(provider))) {
             return Flow.FAILED;
         }
         long price = isOwn ? 0 : priceMicros(rental, provider);
@@ -204,6 +208,7 @@ final class Rentals {
         Identity consumer = rental.consumer;
         List<Offer> offers = new ArrayList<>(study.neighbours());
         long cheapest = neighbourhood.collectOffers(consumer, rental.size, offers);
+        offers.removeAll(rental.refusers);
         if (rental.isDemand) {
             long limit = consumer.group
                     .spec
@@ -263,10 +268,23 @@ final class Rentals {
     }
 
     private boolean begin(Rental rental, Identity provider, long priceMicros, Job job) {
-        Session session = new Session(rental, provider, priceMicros, job.seconds());
-        if (!sessions.begin(session)) {
-            return false;
+        return sessions.begin(new Session(rental, provider, priceMicros, job.seconds()));
+    }
+
+    /** A renewal is tried again at the end of the session. */
+    @Override
+    public void refused(Session session) {
+        if (session.renews == null) {
+            session.rental.refusers.add(session.provider);
+            place(session.rental);
         }
+    }
+
+    @Override
+    public void started(Session session) {
+        Rental rental = session.rental;
+        Identity provider = session.provider;
+        rental.refusers.clear();
         Session last = rental.session;
         rental.session = session;
         rental.hasMoved |= last != null && last.provider != provider;
@@ -276,11 +294,23 @@ final class Rentals {
         if (rental.isDemand) {
             recordStart(rental, last == null || last.isOver ? wait : 0);
         }
-        if (rental.consumer.group.isNode && priceMicros > 0 && rental.leftSeconds > session.seconds) {
+        if (rental.consumer.group.isNode && session.priceMicros > 0 && rental.leftSeconds > session.seconds) {
             long lead = Renewal.leadMillis(1_000 * session.seconds, false) / 1_000;
             after(wait + session.seconds - lead, renewalType, rental.consumer, session);
         }
-        return true;
+        if (session.renews != null) {
+            handOver(session.renews, session);
+        }
+    }
+
+    private void handOver(Session session, Session next) {
+        long doneSeconds = ledger.nowSeconds() - session.startSeconds;
+        if (next.startSeconds > ledger.nowSeconds() || session.lease != null || next.lease != null) {
+            sessions.handOverLater(session, next);
+        } else {
+            sessions.handOver(session);
+            advance(session.rental, doneSeconds);
+        }
     }
 
     private void recordStart(Rental rental, long startsInSeconds) {
@@ -306,19 +336,11 @@ final class Rentals {
             return;
         }
         long doneSeconds = ledger.nowSeconds() - session.startSeconds;
-        Job job = job(rental, rental.leftSeconds - doneSeconds);
-        if (askFirst(rental, session.provider, job) == Flow.SERVED) {
-            Session next = Objects.requireNonNull(rental.session);
-            if (next.startSeconds > ledger.nowSeconds()) {
-                sessions.handOverLater(session, next);
-            } else {
-                sessions.handOver(session);
-                advance(rental, doneSeconds);
-            }
-        }
+        askFirst(rental, session.provider, job(rental, rental.leftSeconds - doneSeconds));
     }
 
-    private void ended(Session session) {
+    @Override
+    public void ended(Session session) {
         Rental rental = session.rental;
         if (session.isReplaced) {
             // If it broke off, so does its successor, which then ends the rental.

@@ -10,16 +10,29 @@ import io.omerta.sim.economics.nodes.api.Outcome;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.shared.Lease;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Runs sessions. A paid one is a lock, a wait that {@link Providers} decide, and a closing. */
+/** Runs sessions. A paid one is a lock, a wait that {@link Providers} decide, and a closing, unless it is one of the {@link RealSessions}. */
 final class Sessions {
+    /** Hears what becomes of the sessions that have begun. */
+    interface Listener {
+        /** Of a real session only. */
+        void refused(Session session);
+
+        /** The VM starts, now or after its provider's wait. */
+        void started(Session session);
+
+        /** It has run out or broken off, and is paid. */
+        void ended(Session session);
+    }
+
     private final NodesStudy.Rules rules;
     private final int days;
     private final EventKernel kernel;
@@ -28,6 +41,8 @@ final class Sessions {
     private final Function<Identity, Member> views;
     private final Providers providers;
     private final int endType;
+    private final Listener listener;
+    private final @Nullable RealSessions real;
 
     private record Closing(Identity consumer, Identity provider, MoneyLock lock, long micros) {}
 
@@ -37,14 +52,15 @@ final class Sessions {
     /** Those that an outage can stop. */
     private final Set<Session> running = new LinkedHashSet<>();
 
-    /** @param ended is told of each session that has run out or broken off, after it is paid */
     Sessions(
             NodesStudy study,
             EventKernel kernel,
             Ledger ledger,
             Issuance issuance,
             Function<Identity, Member> views,
-            Consumer<Session> ended) {
+            Listener listener) {
+        this.listener = listener;
+        this.real = ledger.world == null ? null : new RealSessions(ledger.world, new News());
         this.rules = study.rules();
         this.days = study.days();
         this.kernel = kernel;
@@ -54,25 +70,80 @@ final class Sessions {
         this.providers = ledger.providers();
         this.endType = kernel.eventType("economy: session ends", (target, source, a, b, c, body) -> {
             Session session = (Session) Objects.requireNonNull(body);
-            settle(session);
-            ended.accept(session);
+            if (session.lease == null) {
+                settle(session);
+                listener.ended(session);
+            } else {
+                stop(session, session.lease);
+            }
         });
     }
 
-    /** False if the protocol makes either side refuse. */
+    private void stop(Session session, Lease lease) {
+        long missingSeconds = Objects.requireNonNull(real).stop(session, lease);
+        if (missingSeconds > 0) {
+            session.endEvent = after(missingSeconds, endType, session.provider, session);
+        }
+    }
+
+    private final class News implements RealSessions.Listener {
+        @Override
+        public void refused(Session session) {
+            vacate(session);
+            listener.refused(session);
+        }
+
+        @Override
+        public void started(Session session) {
+            session.startSeconds = ledger.nowSeconds();
+            if (session.renews != null && session.renews.isOver) {
+                // The rental has gone on without it.
+                session.isReplaced = true;
+                session.provider.busy -= session.rental.size;
+                session.seconds = 0;
+                scheduleEnd(session);
+            } else {
+                session.servedSeconds = servedSeconds(session.provider, session.seconds);
+                scheduleEnd(session);
+                listener.started(session);
+            }
+        }
+
+        @Override
+        public void ended(Session session, long paidMicros) {
+            kernel.cancel(session.endEvent);
+            long lost =
+                    Math.max(0, paidMicros - Price.ofSeconds(session.servedSeconds, session.rateMicros(), paidMicros));
+            session.rental.consumer.spending.add(paidMicros - lost, ledger.nowSeconds());
+            issuance.sold(session.provider, paidMicros);
+            account(
+                    session,
+                    paidMicros,
+                    lost,
+                    Math.round((double) lost * MoneyTerms.HOUR / (double) session.rateMicros()));
+            listener.ended(session);
+        }
+    }
+
+    /** False if the protocol makes either side refuse. A real session is refused later. */
     boolean begin(Session session) {
         Identity provider = session.provider;
         session.startSeconds = ledger.nowSeconds();
         if (session.priceMicros == 0) {
             session.servedSeconds = servedSeconds(provider, session.seconds);
+        } else if (real != null && real.isNeeded(session)) {
+            real.ask(session);
         } else if (!lock(session)) {
             return false;
         }
         provider.busy += session.rental.size;
         session.rental.consumer.renting++;
-        scheduleEnd(session);
-        if (provider != session.rental.consumer) {
-            running.add(session);
+        if (session.lease == null) {
+            scheduleEnd(session);
+            if (provider != session.rental.consumer) {
+                running.add(session);
+            }
+            listener.started(session);
         }
         return true;
     }
@@ -82,7 +153,7 @@ final class Sessions {
         Identity consumer = rental.consumer;
         Identity provider = session.provider;
         long now = ledger.nowSeconds();
-        long rate = Math.min(MoneyTerms.RATE_MAX, session.priceMicros * rental.size);
+        long rate = session.rateMicros();
         long ahead = providers.aheadSeconds(session, rate);
         if (rules.isPrepaid()) {
             ahead = session.seconds;
@@ -91,16 +162,16 @@ final class Sessions {
                         consumer.belief, consumer.spending.micros(now), provider.id, rate, ahead, now)) {
             return false;
         }
-        long micros = rental.size * Price.ofSeconds(session.seconds, session.priceMicros, MoneyTerms.AMOUNT_MAX);
-        MoneyLock lock = ledger.draft(consumer, provider, micros, rate, session.seconds);
-        Beginning beginning = providers.offer(session, lock);
+        MoneyLock draft = ledger.draft(consumer, provider, session.amountMicros(), rate, session.seconds);
+        Beginning beginning = providers.offer(session, draft);
         if (beginning == Beginning.NEVER) {
             return false;
         }
-        session.lock = lock;
+
         session.aheadSeconds = ahead;
         session.servedSeconds = servedSeconds(provider, session.seconds);
-        ledger.lock(consumer, lock);
+        MoneyLock lock = ledger.lock(consumer, draft);
+        session.lock = lock;
         long wait = providers.begin(session, lock, beginning);
         if (ahead > 0) {
             consumer.belief.pay(lock.id(), session.costMicros(ahead), provider.id, now);
@@ -121,7 +192,8 @@ final class Sessions {
 
     /** Whether an outage keeps a member from renting today. */
     boolean isAway(Identity consumer) {
-        return consumer.isOnline && !consumer.isConnected();
+        return consumer.isOnline
+                && (!consumer.isConnected() || (ledger.world != null && ledger.world.isDown(consumer.number)));
     }
 
     /** Called daily, when it is known who is offline. */
@@ -156,7 +228,12 @@ final class Sessions {
     void handOverLater(Session session, Session next) {
         session.isReplaced = true;
         session.provider.busy -= session.rental.size;
-        shorten(session, next.startSeconds - session.startSeconds);
+        Lease lease = session.lease;
+        shorten(
+                session,
+                lease == null
+                        ? next.startSeconds - session.startSeconds
+                        : Objects.requireNonNull(real).servedSeconds(lease));
         if (!session.isComplete()) {
             next.servedSeconds = 0;
         }
@@ -171,7 +248,7 @@ final class Sessions {
     }
 
     private void scheduleEnd(Session session) {
-        long seconds = session.startSeconds + session.servedSeconds - ledger.nowSeconds();
+        long seconds = Math.max(0, session.startSeconds + session.servedSeconds - ledger.nowSeconds());
         session.endEvent = after(seconds, endType, session.provider, session);
     }
 
@@ -190,8 +267,6 @@ final class Sessions {
     private void settle(Session session) {
         Identity consumer = session.rental.consumer;
         Identity provider = session.provider;
-        session.isOver = true;
-        consumer.renting--;
         running.remove(session);
         long paidSeconds = Math.min(session.seconds, session.servedSeconds + session.aheadSeconds);
         long paid = session.costMicros(paidSeconds);
@@ -203,9 +278,22 @@ final class Sessions {
             providers.served(lock, paid);
             issuance.sold(provider, paid);
         }
+        account(session, paid, lost, paidSeconds - session.servedSeconds);
+    }
+
+    private static void vacate(Session session) {
+        session.isOver = true;
+        session.rental.consumer.renting--;
+        session.provider.busy -= session.isReplaced ? 0 : session.rental.size;
+    }
+
+    /** @param lost what was paid for time that was not served */
+    private void account(Session session, long paid, long lost, long lostSeconds) {
+        Identity consumer = session.rental.consumer;
+        Identity provider = session.provider;
+        vacate(session);
 
         double hours = session.rental.hours(session.servedSeconds);
-        provider.busy -= session.isReplaced ? 0 : session.rental.size;
         provider.soldHours += hours;
         provider.save(-hours * provider.group.hourCostDollars);
         provider.group.add(Flow.COSTS, hours * provider.group.hourCostDollars);
@@ -215,7 +303,7 @@ final class Sessions {
         group.add(Flow.RENTED_HOURS, hours);
         group.add(Flow.PAID, paid / Ledger.CREDIT);
         group.add(Flow.LOST_PAY, lost / Ledger.CREDIT);
-        group.lostSecondsMax = Math.max(group.lostSecondsMax, paidSeconds - session.servedSeconds);
+        group.lostSecondsMax = Math.max(group.lostSecondsMax, lostSeconds);
         if (isAway(consumer)) {
             return; // a node does not hold its own outage against the provider
         }

@@ -1,13 +1,10 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.PolicyNote;
 import io.omerta.protocol.rules.ProtocolRule;
-import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.WitnessChoice;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
@@ -20,19 +17,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The steward of a network, its owner, and the witnesses. The steward does not trade.
- *
- * <p>A live witness testifies within ten minutes. Only a provider at its limit can tell that from later, so to save time testimony is
- * given at the end of the day, and at once whenever a provider needs it.
+ * The steward's owner, who chooses the witnesses, and who of them testifies today. The steward does not trade.
  */
 final class Stewardship {
-    private static final PeerId STEWARD = PeerId.of(Ledger.hash(-1).toByteArray());
-
     private final Ledger ledger;
-    private final History history;
+    private final Books books;
+    private final PeerId steward;
     private final RandomStream random;
 
     /** The witnesses besides the steward, with the last day on which each could testify. */
@@ -43,25 +35,44 @@ final class Stewardship {
     /** The witnesses that testify today. */
     private final List<PeerId> awake = new ArrayList<>();
 
-    /** The statements since the last time that all were decided, and how many of them each witness has dealt with. */
-    private final List<Fact.Candidate> pending = new ArrayList<>();
+    /** The witnesses that the owner wants, the steward first. */
+    private List<PeerId> chosen;
 
-    private final Map<PeerId, Integer> testifiedUpTo = new LinkedHashMap<>();
-    private final List<Hash> toSeal = new ArrayList<>();
-
-    private @Nullable Hash head;
     private boolean isStewardOnline = true;
+    private boolean isOver;
     private int silencedCount;
     private List<Identity> silenced = List.of();
 
-    Stewardship(Ledger ledger, RandomStream random) {
+    Stewardship(Ledger ledger, Books books, RandomStream random) {
         this.ledger = ledger;
-        this.history = ledger.history();
+        this.books = books;
+        this.steward = books.steward();
+        this.chosen = List.of(steward);
         this.random = random;
     }
 
-    static Members founding(long grantMicros) {
-        return new Members(STEWARD, List.of(STEWARD), grantMicros, List.of());
+    List<PeerId> chosen() {
+        return chosen;
+    }
+
+    List<PeerId> awake() {
+        return awake;
+    }
+
+    /** Whether a witness was silent for so long that the owner has replaced it. */
+    boolean hasGivenUpOn(PeerId witness) {
+        return removed.contains(witness);
+    }
+
+    /** Whether a member would testify if it were connected. */
+    boolean signs(Identity witness) {
+        return isOver || (!silenced.contains(witness) && witness.signs);
+    }
+
+    boolean isAwake(Identity witness) {
+        return signs(witness)
+                && (isOver ? witness.isOnline : witness.isConnected())
+                && (ledger.world == null || ledger.world.reachesSharedLedger(witness.number));
     }
 
     boolean isStewardOnline() {
@@ -71,14 +82,6 @@ final class Stewardship {
     void silence(boolean isStewardSilent, int witnesses) {
         isStewardOnline = !isStewardSilent;
         silencedCount = witnesses;
-    }
-
-    /** A founder's balance or a control may need more than the list's grant, which then rises. */
-    void admit(PeerId member, long totalMicros, @Nullable PolicyNote note) {
-        if (totalMicros > history.members().grantMicros()) {
-            follow(history.members().witnesses(), 2 * totalMicros);
-        }
-        extend(new Fact.Admission(ledger.nextId(), STEWARD, head, member, totalMicros, false, false, List.of(), note));
     }
 
     /** Lets the owner fill the witnesses' places, and notes who testifies today. */
@@ -94,15 +97,16 @@ final class Stewardship {
         }
         awake.clear();
         if (isStewardOnline) {
-            awake.add(STEWARD);
+            awake.add(steward);
         }
         for (Map.Entry<Identity, Integer> row : lastHeard.entrySet()) {
             Identity witness = row.getKey();
-            if (!silenced.contains(witness) && witness.isConnected() && witness.signs) {
+            if (isAwake(witness)) {
                 awake.add(witness.id);
                 row.setValue(day);
             }
         }
+        books.beginOffice();
     }
 
     /**
@@ -115,25 +119,23 @@ final class Stewardship {
                 .filter(witness -> day - Objects.requireNonNull(lastHeard.get(witness)) > silentDays)
                 .toList();
         silent.forEach(witness -> removed.add(witness.id));
-        List<PeerId> present = history.members().witnesses();
+
         List<PeerId> some = ledger.listed().stream()
                 .filter(member -> !removed.contains(member))
                 .limit(Members.WITNESSES_MAX)
                 .toList();
-        if (silent.isEmpty() && WitnessChoice.fill(present, some).equals(present)) {
+        if (silent.isEmpty() && WitnessChoice.fill(chosen, some).equals(chosen)) {
             return;
         }
         silent.forEach(lastHeard::remove);
         Map<PeerId, Identity> fit = new LinkedHashMap<>();
         Stream.concat(lastHeard.keySet().stream(), candidates()).forEach(member -> fit.put(member.id, member));
-        List<PeerId> next = WitnessChoice.fill(List.of(STEWARD), List.copyOf(fit.keySet()));
+        List<PeerId> next = WitnessChoice.fill(List.of(steward), List.copyOf(fit.keySet()));
         lastHeard.keySet().removeIf(witness -> !next.contains(witness.id));
         next.subList(1, next.size()).forEach(id -> lastHeard.putIfAbsent(Objects.requireNonNull(fit.get(id)), day));
 
-        seal(); // testimony of former witnesses does not count
-        List<Fact.Candidate> waiting = undecided(0);
-        follow(next, history.members().grantMicros());
-        sealLater(waiting); // fewer witnesses have a smaller quorum
+        chosen = next;
+        books.appoint(next);
     }
 
     /** The listed members, those seen most first, and equals in random order. The owner cannot tell who is honest. */
@@ -151,81 +153,21 @@ final class Stewardship {
 
     /** Whether today's witnesses can decide a slot. */
     boolean hasQuorum() {
-        return awake.size()
-                >= history.terms().quorum(history.members().witnesses().size());
+        History history = books.history();
+        List<PeerId> witnesses = history.members().witnesses();
+        return awake.stream().filter(witnesses::contains).count()
+                >= history.terms().quorum(witnesses.size());
     }
 
-    void added(Fact.Candidate statement) {
-        pending.add(statement);
+    /** From now on the steward and all witnesses that are still members do their duties. */
+    void wakeAll() {
+        isOver = true;
+        isStewardOnline = true;
+        books.beginOffice();
     }
 
-    /** Today's witnesses testify for every statement that is not decided, until it is. */
-    void testify() {
-        int quorum = history.terms().quorum(history.members().witnesses().size());
-        for (PeerId witness : awake.subList(0, Math.min(quorum, awake.size()))) {
-            List<Fact.Candidate> owed = undecided(testifiedUpTo.getOrDefault(witness, 0));
-            testifiedUpTo.put(witness, pending.size());
-            if (!owed.isEmpty()) {
-                ledger.publish(new Fact.Testimony(
-                        ledger.nextId(), witness, owed.stream().map(Fact::id).toList()));
-                sealLater(owed);
-            }
-        }
-        if (hasQuorum()) {
-            clearPending();
-        }
-    }
-
-    /**
-     * The steward seals what is decided. Testimony in sealed slots is forgotten, so that of a quorum need not be written first.
-     *
-     * @return whether it has sealed anything
-     */
-    boolean endDay() {
-        if (isStewardOnline && hasQuorum()) {
-            undecided(0).forEach(statement -> toSeal.add(statement.id()));
-            clearPending();
-        } else {
-            testify();
-        }
-        return seal();
-    }
-
-    /** Those that are decided now go into the next seal. */
-    private void sealLater(List<Fact.Candidate> statements) {
-        statements.stream().filter(this::isDecided).forEach(statement -> toSeal.add(statement.id()));
-    }
-
-    private List<Fact.Candidate> undecided(int from) {
-        return pending.subList(from, pending.size()).stream()
-                .filter(statement -> !isDecided(statement))
-                .toList();
-    }
-
-    private boolean isDecided(Fact.Candidate statement) {
-        return history.slots().decided(statement.slot()) != null;
-    }
-
-    private void clearPending() {
-        pending.clear();
-        testifiedUpTo.clear();
-    }
-
-    private boolean seal() {
-        if (!isStewardOnline || toSeal.isEmpty()) {
-            return false;
-        }
-        extend(new Fact.Seal(ledger.nextId(), STEWARD, head, toSeal));
-        toSeal.clear();
-        return true;
-    }
-
-    private void extend(Fact.StewardAct act) {
-        ledger.publish(act);
-        head = act.id();
-    }
-
-    private void follow(List<PeerId> witnesses, long grantMicros) {
-        history.assume(new Members(STEWARD, witnesses, grantMicros, List.of()));
+    /** A provider at its limit needs testimony. */
+    void hurry() {
+        books.hurry();
     }
 }

@@ -21,7 +21,8 @@ class LedgerAuditTest {
             new PrimitiveKernel(QueueKind.HEAP),
             new NodesStudy.Rules(RuleSet.STANDARD, false, List.of()),
             0,
-            new RandomStreams(1).stream("witnesses"));
+            new RandomStreams(1).stream("witnesses"),
+            null);
     private final Holder payer = ledger.open(Holder::new);
     private final Holder payee = ledger.open(Holder::new);
 

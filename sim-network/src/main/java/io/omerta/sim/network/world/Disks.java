@@ -49,6 +49,13 @@ final class Disks {
         return backups.computeIfAbsent(node, first -> new TreeMap<>());
     }
 
+    /** Another owner's disk takes the place of a node's, and of its backups. */
+    void replace(int node, HeapStore store) {
+        present.put(node, new ArrayList<>(List.of(store)));
+        backups.remove(node);
+        host.replaceJournal(node, List.of());
+    }
+
     void backUp(int node, long nowNanos) {
         backups(node).put(nowNanos, new Backup(host.journal(node), copies(stores(node))));
     }

@@ -19,6 +19,7 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FullNodes {
     private static final String ERRAND = "errand";
+    private static final Input.Command CALL = new Input.Command("call of the ledger", new byte[0]);
 
     private final Network network;
     private final World world;
@@ -266,12 +268,53 @@ public final class FullNodes {
         listener.refused(node, why);
     }
 
+    /** Gives a command within the present event, also to a suspended node. */
+    public void commandAtOnce(int node, Input.Command command) {
+        host.commandAtOnce(node, command);
+    }
+
+    /** Calls the ledger of an honest node that runs, within the present event. */
+    public void callLedger(int node, Consumer<LedgerNode> call) {
+        requireNonNull(running[node]).call = call;
+        host.commandAtOnce(node, CALL);
+    }
+
+    /** A peer that has no node of the network. The caller gives it its inputs. */
+    public Peer guest(Self self, HeapStore store, V3Observer observer) {
+        return peers.honest(self, store, observer);
+    }
+
+    /** Sends a message in a participant's name. */
+    public void send(int from, int to, Parcel payload) {
+        mishaps.send(from, to, payload);
+    }
+
     /** Sends a message from the first node after the participants. */
     public void sendFromOutside(int to, byte[] payload) {
         mishaps.send(participants.count(), to, new Parcel.Bytes(payload));
     }
 
     // ---- Disks and connections
+
+    /** The ledger on a node's disk, for reading and copying. */
+    public HeapStore store(int node) {
+        return disks.store(node);
+    }
+
+    /** A node that is down has another owner from its next start on, who brings this disk. */
+    public void replaceOwner(int node, HeapStore store) {
+        disks.replace(node, store);
+        addRefusals(node, earlierRefusals);
+        running[node] = null;
+        restored.clear(node);
+    }
+
+    /** Keeps the journals of a long run short. */
+    public void compactJournals() {
+        IntStream.range(0, running.length)
+                .filter(node -> running[node] != null && !stale.get(node))
+                .forEach(host::compact);
+    }
 
     void backUp(int node) {
         disks.backUp(node, network.kernel().now());
@@ -355,6 +398,7 @@ public final class FullNodes {
         private final Queue<Consumer<Consumer<Input>>> errands = new ArrayDeque<>(0);
         private boolean hasNews;
         private boolean isReplaying;
+        private @Nullable Consumer<LedgerNode> call;
 
         RunningNode(int node) {
             this.node = node;
@@ -375,7 +419,13 @@ public final class FullNodes {
                 return;
             }
             isReplaying = input instanceof Input.Start;
-            machine.on(nowNanos, input, effects);
+            Consumer<LedgerNode> due = call;
+            call = null;
+            if (due == null) {
+                machine.on(nowNanos, input, effects);
+            } else {
+                requireNonNull(peer).onLedger(nowNanos, due, effects);
+            }
             isReplaying = false;
             if (isHonest && restored.get(node)) {
                 connectNeeded(node, requireNonNull(peer).ledger());

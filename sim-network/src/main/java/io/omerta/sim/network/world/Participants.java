@@ -4,6 +4,7 @@ import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.PeerId;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Who takes part in a world. They are the network's first nodes. */
@@ -66,6 +68,11 @@ public interface Participants extends AddressBook {
     /** The price with which a node starts now; empty for that of the world's rules. */
     default Optional<LedgerCommand.Reprice> price(int node) {
         return Optional.empty();
+    }
+
+    /** What the sessions of an honest node are told in place of what it knows. */
+    default UnaryOperator<NativeLibrary> senses(int node) {
+        return UnaryOperator.identity();
     }
 
     /** The VMs that a node provides and uses. */

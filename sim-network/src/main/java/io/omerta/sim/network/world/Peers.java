@@ -70,15 +70,19 @@ final class Peers {
         Conduct conduct = participants.conduct(node);
         if (conduct == null) {
             FaultyDuties duties = participants.isSteered(node) ? duties(self, observer) : null;
-            Peer peer = peer(
-                    setup(self, disks.store(node), duties == null ? observer : duties),
-                    new Watcher(node, listener.sessionsOf(node), statement -> {}),
-                    UnaryOperator.identity());
+            Peer peer = honest(self, disks.store(node), duties == null ? observer : duties);
             return new Started(duties == null ? peer : duties.commanding(peer), peer, duties);
         }
         FaultyNode faulty = new FaultyNode(self, observer);
         Machine machine = conduct.machine(faulty.new Parts(self));
         return new Started(machine, faulty.first, faulty.firstDuties);
+    }
+
+    Peer honest(Self self, HeapStore store, V3Observer observer) {
+        return peer(
+                setup(self, store, observer),
+                new Watcher(self.node(), listener.sessionsOf(self.node()), statement -> {}),
+                participants.senses(self.node()));
     }
 
     FaultyDuties.Standing standing(int node) {

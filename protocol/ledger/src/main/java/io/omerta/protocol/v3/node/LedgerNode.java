@@ -61,6 +61,7 @@ public final class LedgerNode {
     private final Payer payer;
 
     private final Map<Role, Duty> duties = new LinkedHashMap<>();
+    private final Lodgers lodgers;
     private final Map<Role, Boolean> abstentions;
     private final Provider provider;
     private final WitnessChoice witnessChoice;
@@ -101,6 +102,7 @@ public final class LedgerNode {
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(rules, author, store, history, restore, steward));
         duties.put(Role.STEWARD, steward);
+        this.lodgers = new Lodgers(reader, history, archive);
         this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
         this.provider = new Provider(
                 self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), isListed);
@@ -147,7 +149,7 @@ public final class LedgerNode {
             if (!isSilent) {
                 follower.act(statement -> publish(statement, nowMillis));
             }
-            next = Millis.NEVER;
+            next = lodgers.act(statement -> publish(statement, nowMillis), nowMillis);
             for (Map.Entry<Role, Duty> duty : duties.entrySet()) {
                 // A silent payer still notes what it owes.
                 if (!abstentions.containsKey(duty.getKey()) && (!isSilent || duty.getKey() == Role.PAYER)) {
@@ -289,6 +291,20 @@ public final class LedgerNode {
         wake(nowMillis);
     }
 
+    /** From now on these members testify on this node's history, as their own nodes would. */
+    public void lodge(List<Signer> witnesses, long nowMillis) {
+        lodgers.set(witnesses);
+        wake(nowMillis);
+    }
+
+    /** Takes statements that a node with the same {@link Reader} has taken, as if this one had signed them. */
+    public void share(List<Statement> statements, long nowMillis) {
+        statements.stream()
+                .filter(statement -> !archive.holds(statement.id()))
+                .forEach(statement -> intake.offer(statement, self, nowMillis));
+        wake(nowMillis);
+    }
+
     // ---- Reading
 
     /** Sets who is told of each statement that the node takes. It must not call the node's inputs. */
@@ -349,6 +365,10 @@ public final class LedgerNode {
             for (Duty duty : duties.values()) {
                 duty.slotChanged(slot);
             }
+            lodgers.slotChanged(slot);
+            for (Watcher watcher : watchers) {
+                watcher.slotChanged(slot);
+            }
             if (slot.isOutcome()) {
                 provider.changed(requireNonNull(slot.entry()));
             }
@@ -358,6 +378,7 @@ public final class LedgerNode {
         public void officesChanged() {
             haveOfficesChanged = true;
             duties.values().forEach(Duty::officesChanged);
+            lodgers.officesChanged();
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.store;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -31,10 +33,21 @@ public final class HeapStore implements Store {
     /** A backup: a sibling with the present content. */
     public HeapStore copy() {
         HeapStore copy = sibling();
-        histories.forEach((name, table) -> copy.histories.put(name, table.copy()));
-        summaries.forEach((name, table) -> copy.summaries.put(
-                name, table instanceof SharedSummary<?, ?> common ? common.copy() : new LinkedHashMap<>(table)));
+        copy.replace(this, this);
         return copy;
+    }
+
+    /** Puts copies of a sibling's tables in place of this store's, for each name that {@code model} has. No node may be running on it. */
+    public void replace(HeapStore sibling, HeapStore model) {
+        model.histories
+                .keySet()
+                .forEach(name -> histories.put(
+                        name, requireNonNull(sibling.histories.get(name)).copy()));
+        model.summaries.keySet().forEach(name -> {
+            Map<?, ?> table = requireNonNull(sibling.summaries.get(name));
+            summaries.put(
+                    name, table instanceof SharedSummary<?, ?> common ? common.copy() : new LinkedHashMap<>(table));
+        });
     }
 
     /** The rows that a store on disk would keep in the heap. */

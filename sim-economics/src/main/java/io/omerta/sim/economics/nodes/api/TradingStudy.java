@@ -1,7 +1,9 @@
 package io.omerta.sim.economics.nodes.api;
 
 import io.omerta.protocol.v3.node.MonetaryPolicy;
+import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.shared.FullNodesSpec;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.Map;
@@ -14,6 +16,16 @@ public interface TradingStudy {
 
     /** By the name of the group, in the scenario's order. */
     Map<String, TraderSpec> traders();
+
+    /** The most members that each group has at once, in the scenario's order. */
+    Map<String, Integer> groupSizes();
+
+    /**
+     * The same study with some members in full.
+     *
+     * @throws IllegalArgumentException if it has a setting that no node runs
+     */
+    EconomicStudy with(FullNodesSpec spec);
 
     /** Null without a monetary policy. */
     @Nullable

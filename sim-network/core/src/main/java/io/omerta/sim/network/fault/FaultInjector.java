@@ -25,6 +25,7 @@ public final class FaultInjector {
     private final EventKernel kernel;
     private final Conditions conditions;
     private final NodeControl control;
+    private final NodePopulation population;
     private final NodeSelection selection;
     private final RandomStreams streams;
 
@@ -37,6 +38,8 @@ public final class FaultInjector {
     /** Closings and openings that are scheduled for partitions which flap for ever. */
     private int endlessFlaps;
 
+    private final BitSet spared = new BitSet();
+
     private boolean flapsAlone = true;
 
     public FaultInjector(
@@ -48,6 +51,7 @@ public final class FaultInjector {
         this.kernel = kernel;
         this.conditions = conditions;
         this.control = control;
+        this.population = population;
         this.selection = new NodeSelection(population);
         this.streams = streams;
         Arrays.stream(Fault.class.getDeclaredClasses())
@@ -65,6 +69,12 @@ public final class FaultInjector {
         return List.copyOf(scheduled);
     }
 
+    /** No fault that is scheduled from now on selects this node. Partitions still do, and so do the other ends of paths. */
+    @API(status = API.Status.INTERNAL)
+    public void spare(int node) {
+        spared.set(node);
+    }
+
     /** Lets a partition that flaps for ever stop once nothing else is left to happen, so that a run can end by itself. */
     public void stopFlappingAlone() {
         flapsAlone = false;
@@ -77,14 +87,18 @@ public final class FaultInjector {
      */
     public void schedule(List<Fault> faults) {
         for (int i = 0; i < faults.size(); i++) {
-            schedule(faults.get(i), i, streams.stream("fault.nodes", i));
+            Fault fault = faults.get(i);
+            schedule(
+                    fault instanceof RecordedChurn churn ? churn.on(population) : fault,
+                    i,
+                    streams.stream("fault.nodes", i));
         }
     }
 
     private void schedule(Fault fault, int number, RandomStream stream) {
         conditions.expect(fault);
         if (fault instanceof NodeFault given) {
-            BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+            BitSet nodes = selection.group(fault.nodes(), stream, spared);
             scheduled.add(new Scheduled(fault.at(), endOf(fault), nodes));
             NodeFault atNodes =
                     given instanceof Link link ? link.between(nodes, selection.peers(link.to(), stream, nodes)) : given;
@@ -95,7 +109,7 @@ public final class FaultInjector {
             });
             scheduleUnlessNever(endOf(fault), kind + " ends", () -> atNodes.end(nodes, conditions, control));
         } else if (fault instanceof ProcessFault process) {
-            BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+            BitSet nodes = selection.group(fault.nodes(), stream, spared);
             scheduled.add(new Scheduled(fault.at(), endOf(fault), nodes));
             String kind = fault.getClass().getSimpleName();
             kernel.scheduleControl(fault.at(), kind + " begins", () -> {
@@ -125,7 +139,7 @@ public final class FaultInjector {
             return () -> conditions.end(active);
         }
         NodeFault atNodes = (NodeFault) fault;
-        BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+        BitSet nodes = selection.group(fault.nodes(), stream, spared);
         atNodes.begin(nodes, conditions, control);
         return () -> atNodes.end(nodes, conditions, control);
     }
@@ -140,7 +154,7 @@ public final class FaultInjector {
     }
 
     private void arm(ChosenFault fault, int number, RandomStream stream) {
-        BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+        BitSet nodes = selection.group(fault.nodes(), stream, spared);
         BitSet from = fault instanceof ChosenFault.OfMessages messages
                 ? selection.peers(messages.from(), stream, nodes)
                 : nodes;

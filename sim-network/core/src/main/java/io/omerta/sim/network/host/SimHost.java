@@ -12,6 +12,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import java.util.BitSet;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +109,7 @@ public final class SimHost {
         if (nodes[node] == null && factory.startsIdle(node)) {
             idle.set(node);
         } else {
-            at(node).compact(journal -> factory.compacted(node, clockNanos(node), journal));
+            compact(node);
             at(node).start(factory.create(node));
         }
     }
@@ -166,6 +167,18 @@ public final class SimHost {
         long hash = ContentHash.of(name) ^ Long.rotateLeft(ContentHash.of(argument), 1);
         Input.Command command = new Input.Command(name, argument.clone());
         kernel.schedule(timeNanos, source(node), commandType, node, hash, 0, 0, command);
+    }
+
+    /** Gives a machine a command within the present event, also at a paused node. Nothing happens if it is down. */
+    @API(status = API.Status.INTERNAL)
+    public void commandAtOnce(int node, Input.Command command) {
+        at(node).give(command);
+    }
+
+    /** Compacts the journal of a node that may be running, as a restart would. */
+    @API(status = API.Status.INTERNAL)
+    public void compact(int node) {
+        at(node).compact(journal -> factory.compacted(node, clockNanos(node), journal));
     }
 
     private void commandReaches(int node, @Nullable Object body) {
