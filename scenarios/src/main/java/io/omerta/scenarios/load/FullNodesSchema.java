@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.load.session.ProtocolParameters;
 import io.omerta.scenarios.model.NetworkModel;
@@ -14,6 +15,7 @@ import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultKinds;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
+import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.shared.FullNodesSpec;
 import io.omerta.sim.random.RandomStreams;
@@ -103,7 +105,10 @@ final class FullNodesSchema {
 
     static final Key<EconomicStudy> KEY = Key.optional(
             NAME,
-            ObjectSchema.of("full nodes", List.of(MEMBERS, NETWORK, FAULTS, FAULTY), FullNodesSchema::bind),
+            ObjectSchema.of(
+                    "full nodes",
+                    List.of(MEMBERS, NETWORK, FAULTS, FAULTY, EconomyPlanSchema.KEY),
+                    FullNodesSchema::bind),
             "all members share one ledger, and exchange no messages",
             "Members of an economy of type nodes that run the real peer, ledger and exchange on a simulated network.");
 
@@ -243,6 +248,11 @@ final class FullNodesSchema {
             }
             refuseShared(fields, FAULTS, faults.get(i).nodes(), label);
         }
+        Plan plan = fields.get(EconomyPlanSchema.KEY);
+        if (!plan.moves().isEmpty() && plan.moves().getLast().atSeconds() >= (long) study.days() * MoneyTerms.DAY) {
+            fields.problem(
+                    EconomyPlanSchema.KEY, NAME + ".moves is not over by the economy's last day", byLastDay(study));
+        }
         NetworkModel given = fields.get(NETWORK);
         Map<String, NodeSelector> groups = groups(fields.get(MEMBERS));
         groups.putAll(given.groups());
@@ -261,6 +271,7 @@ final class FullNodesSchema {
                 new Terrain(network),
                 faults,
                 fields.get(FAULTY),
+                plan,
                 ProtocolParameters.compile(
                         null, ProtocolParameters.given(fields), ShippedTransactions.values().length)));
     }

@@ -19,16 +19,17 @@ import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.Span;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Declares an attack plan as a workload. The keys of its moves follow from {@link MoveKind}. */
 public final class PlanKinds implements WorkloadKinds {
-    private record Placed(Move move, Span span) {}
+    /** A move, and where it is written. */
+    public record Placed(Move move, Span span) {}
 
     private static final Key<Challenge> CHALLENGE = Key.required(
             "challenge",
@@ -37,19 +38,7 @@ public final class PlanKinds implements WorkloadKinds {
                     new EitherSchema.Form<>(EitherSchema.Shape.MAPPING, ChallengeSchema.ROOT))),
             "The world, the attacker's means and the bound: a built-in challenge, a file, or the content of one.");
     private static final Key<List<Placed>> MOVES = Key.withDefault(
-            "moves",
-            new ListSchema<>(
-                    "moves",
-                    UnionSchema.of(
-                            "a move",
-                            Move.TYPE,
-                            Stream.of(MoveKind.values())
-                                    .<UnionSchema.Kind<? extends Placed>>map(PlanKinds::kind)
-                                    .toList()),
-                    0,
-                    Plan.MOVES_MAX),
-            "[]",
-            "What the attacker does, in the order of time.");
+            "moves", moves(List.of(MoveKind.values())), "[]", "What the attacker does, in the order of time.");
     private static final Key<List<Flaw>> WITHOUT = Key.withDefault(
             "without", ChallengeSchema.FLAW_LIST, "[]", "Defences that honest nodes lack, for controls.");
     private static final Key<ProtocolChanges.Changed> CHANGES = Key.optional(
@@ -64,6 +53,20 @@ public final class PlanKinds implements WorkloadKinds {
     @Override
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {
         return List.of(KIND);
+    }
+
+    /** A list of moves of some kinds. */
+    public static SchemaNode<List<Placed>> moves(List<MoveKind> kinds) {
+        return new ListSchema<>(
+                "moves",
+                UnionSchema.of(
+                        "a move",
+                        Move.TYPE,
+                        kinds.stream()
+                                .<UnionSchema.Kind<? extends Placed>>map(PlanKinds::kind)
+                                .toList()),
+                0,
+                Plan.MOVES_MAX);
     }
 
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {

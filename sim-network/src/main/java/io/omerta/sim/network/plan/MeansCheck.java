@@ -5,10 +5,8 @@ import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +19,7 @@ public final class MeansCheck {
     private final Challenge challenge;
 
     private final Set<String> own;
-    private final Map<String, Move> locks = new LinkedHashMap<>();
+    private final Entries entries = new Entries();
     private long latestSeconds;
     private int moves;
 
@@ -53,28 +51,28 @@ public final class MeansCheck {
 
     /** The names of the locks and other entries so far. */
     public List<String> entries() {
-        return List.copyOf(locks.keySet());
+        return entries.names();
     }
 
     public boolean isLock(String entry) {
-        return named(entry).kind() == MoveKind.LOCK || isRental(entry);
+        return entries.isLock(entry);
     }
 
     public boolean isRental(String entry) {
-        return named(entry).kind() == MoveKind.RENT;
+        return entries.isRental(entry);
     }
 
     public boolean isRepeatable(String entry) {
-        return isLock(entry) || named(entry).kind() == MoveKind.PAY;
+        return entries.isRepeatable(entry);
     }
 
     /** Whether the attacker can sign the closing of a lock. */
     public boolean holdsProviderKey(String lock) {
-        return own.contains(named(lock).text("to"));
+        return own.contains(entries.named(lock).text("to"));
     }
 
     public String accountOf(String entry) {
-        return accountOf(named(entry));
+        return entries.accountOf(entries.named(entry));
     }
 
     /** Why the next move is refused; empty if it is allowed. */
@@ -101,7 +99,7 @@ public final class MeansCheck {
                     + Units.duration(latestSeconds);
         }
         latestSeconds = move.atSeconds();
-        String mismatch = mismatch(move);
+        String mismatch = entries.mismatch(move);
         return mismatch.isEmpty() ? take(move) : mismatch;
     }
 
@@ -122,7 +120,7 @@ public final class MeansCheck {
 
     private String hint(Field field, Object value) {
         if (field.type() == Field.Type.LOCK) {
-            return locks.isEmpty() ? "" : "; so far there are " + String.join(", ", locks.keySet());
+            return entries().isEmpty() ? "" : "; so far there are " + String.join(", ", entries());
         }
         boolean isAmount = field.type() == Field.Type.AMOUNT;
         long means = isAmount
@@ -166,40 +164,6 @@ public final class MeansCheck {
         };
     }
 
-    /** Why a move's fields, each allowed by itself, make no statement or event; empty if they do. */
-    private String mismatch(Move move) {
-        boolean namesOutcome =
-                (move.kind() == MoveKind.TESTIFY || move.kind() == MoveKind.SEAL) && move.find("total") != null;
-        if (move.values().get(namesOutcome ? "entry" : "lock") instanceof String name && !isLock(name)) {
-            return Plan.shown(name) + " is no lock";
-        }
-        if (move.kind().signsEntry()
-                && move.find("after") instanceof String previous
-                && !accountOf(named(previous)).equals(accountOf(move))) {
-            return "\"after\": " + Plan.shown(previous) + " is an entry of another account";
-        }
-        if (move.kind().isHonestTrade() && move.text("by").equals(move.text("to"))) {
-            return "\"by\" and \"to\" must differ";
-        }
-        return switch (move.kind()) {
-            case REPEAT -> isRepeatable(move.text("entry")) ? "" : "only a payment or lock can be repeated";
-            case RESTORE -> move.number("backup") < move.atSeconds() ? "" : "\"backup\" must be before \"at\"";
-            default -> "";
-        };
-    }
-
-    private Move named(String entry) {
-        return Objects.requireNonNull(locks.get(entry));
-    }
-
-    private String accountOf(Move entry) {
-        return switch (entry.kind()) {
-            case REPEAT -> accountOf(named(entry.text("entry")));
-            case RENEW, TOP_UP -> accountOf(named(entry.text("lock")));
-            default -> entry.text("by");
-        };
-    }
-
     private String take(Move move) {
         switch (move.kind()) {
             case IDENTITY -> {
@@ -208,24 +172,22 @@ public final class MeansCheck {
                 }
                 own.add(move.text("name"));
             }
-            case LOCK, RENT, PAY, REPEAT, TOP_UP -> locks.put(move.text("name"), move);
+
             case RENEW -> {
-                Move renewed = Objects.requireNonNull(locks.get(move.text("lock")));
                 if (!isRental(move.text("lock"))) {
                     return "\"lock\" must be the lock of a rent or renew move; " + Plan.shown(move.text("lock"))
                             + " pays for no VM";
                 }
-                locks.put(move.text("name"), move.asRentAfter(renewed));
             }
             case CLAIM -> {
-                String provider =
-                        Objects.requireNonNull(locks.get(move.text("lock"))).text("to");
+                String provider = entries.named(move.text("lock")).text("to");
                 if (!holdsProviderKey(move.text("lock"))) {
                     return "a closing is signed by the provider, and the attacker does not hold the key of " + provider;
                 }
             }
             default -> {}
         }
+        entries.add(move);
         return "";
     }
 }

@@ -7,7 +7,6 @@ import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Makes an attacker's moves with the key, the ledger and the links of one node. */
 final class CheatingOwner implements Scene {
@@ -143,12 +141,6 @@ final class CheatingOwner implements Scene {
     @Override
     public History history() {
         return host.ledger(node).history();
-    }
-
-    @Override
-    public Term lastTerm(Predicate<Term> property) {
-        Terms terms = history().offices();
-        return terms.path().reversed().stream().filter(property).findFirst().orElseGet(terms::present);
     }
 
     @Override

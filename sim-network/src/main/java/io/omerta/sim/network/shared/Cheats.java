@@ -4,6 +4,8 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.plan.Field;
+import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.session.behaviour.Forked;
@@ -21,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The places that misbehave, each for some time. Of several behaviours at one time the first counts. */
+/** The places that misbehave, each for some time, or whose keys a plan uses. Of several behaviours at one time the first counts. */
 final class Cheats {
     private record Entry(
             FullNodesSpec.Faulty spec,
@@ -49,10 +51,15 @@ final class Cheats {
                     new Occasion.Seen()));
             all.or(places);
         }
+        for (Move move : spec.plan().moves()) {
+            move.kind().fields().stream()
+                    .filter(field -> field.type() == Field.Type.OWN)
+                    .forEach(field -> all.set(network.population().indexOf(move.text(field.name()))));
+        }
     }
 
     boolean isEmpty() {
-        return entries.isEmpty();
+        return entries.isEmpty() && all.isEmpty();
     }
 
     boolean includes(int node) {

@@ -4,6 +4,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.random.RandomStreams;
@@ -16,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param places in the order of the network's nodes. The shared ledger follows them.
  */
 public record FullNodesSpec(
-        List<Place> places, Terrain terrain, List<Fault> faults, List<Faulty> faulty, SessionProtocol protocol) {
+        List<Place> places,
+        Terrain terrain,
+        List<Fault> faults,
+        List<Faulty> faulty,
+        Plan plan,
+        SessionProtocol protocol) {
     /** The name of the node that holds the shared ledger. */
     public static final String SHARED = "shared";
 

@@ -45,11 +45,15 @@ public final class SharedReport {
         this.world = world;
     }
 
-    /** The charts show the first fault or misbehaviour, and all that overlap it. */
+    /** The charts show the first fault, misbehaviour or move, and all that overlap it. */
     void start() {
-        List<Span> spans = Stream.concat(
+        List<Span> spans = Stream.of(
                         world.spec.faults().stream().map(fault -> new Span(fault.at(), fault.healedAt())),
-                        world.spec.faulty().stream().map(faulty -> new Span(faulty.atNanos(), faulty.untilNanos())))
+                        world.spec.faulty().stream().map(faulty -> new Span(faulty.atNanos(), faulty.untilNanos())),
+                        world.spec.plan().moves().stream()
+                                .map(move -> move.atSeconds() * VirtualTime.SECOND)
+                                .map(nanos -> new Span(nanos, nanos)))
+                .flatMap(Function.identity())
                 .sorted(Comparator.comparingLong(Span::fromNanos))
                 .toList();
         if (spans.isEmpty()) {
@@ -166,8 +170,10 @@ public final class SharedReport {
 
     /** Adds the charts of hours to those of years, and the losses to faulty nodes. */
     public Highlights beside(Highlights economy) {
-        List<String> lead = new ArrayList<>(economy.lead());
-        lead.addAll(panels().stream().map(Panel::id).toList());
+        List<String> lead =
+                new ArrayList<>(world.cheats.isEmpty() ? List.of() : List.of("full.contested", "full.lost"));
+        panels().forEach(panel -> lead.add(panel.id()));
+        lead.addAll(economy.lead());
         String lost = world.cheats.isEmpty()
                 ? ""
                 : "; slots with rivals: {full.contested}; lost to faulty nodes: {full.lost}";
@@ -196,7 +202,7 @@ public final class SharedReport {
 
     public List<Panel> panels() {
         List<Panel> panels = new ArrayList<>();
-        if (!samples.isEmpty() && !world.cheats.isEmpty()) {
+        if (!samples.isEmpty() && !world.spec.faulty().isEmpty()) {
             panels.add(panel(
                     "fault-earnings",
                     "Earnings from faulty nodes",

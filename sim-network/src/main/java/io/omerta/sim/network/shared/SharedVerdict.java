@@ -71,6 +71,7 @@ final class SharedVerdict {
                 judgeEarnings(lease, lease.lock);
             }
         }
+        bounds.held(toCheats.isEmpty() ? 1 : 0);
         toCheats.values().forEach(this::judgeSalesToCheats);
     }
 

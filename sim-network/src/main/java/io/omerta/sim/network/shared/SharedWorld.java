@@ -56,6 +56,7 @@ public final class SharedWorld {
     private final SharedLedger ledger;
     private final Leases leases;
     private final FaultInjector injector;
+    private final Plotters plotters;
     private final SharedReport report;
 
     public SharedWorld(FullNodesSpec spec, RuleSet rules, EventKernel kernel, RandomStreams streams, Owners owners) {
@@ -72,6 +73,7 @@ public final class SharedWorld {
         this.leases = new Leases(this, kernel, residents, rules);
         this.injector =
                 new FaultInjector(kernel, network.conditions(), network.control(), network.population(), streams);
+        this.plotters = new Plotters(this);
         this.report = new SharedReport(this);
         injector.spare(residents.shared);
         // The ledger must be there before the economy's first event. A place is down until it has a member.
@@ -106,6 +108,7 @@ public final class SharedWorld {
     public void start() {
         injector.schedule(spec.faults());
         cheats.restarts().forEach(nodes::suffer);
+        plotters.start();
         report.start();
     }
 
@@ -122,7 +125,8 @@ public final class SharedWorld {
     }
 
     List<Notice> notices() {
-        return Stream.concat(cheats.notices().stream(), injector.unused().stream())
+        return Stream.of(cheats.notices(), plotters.notices(), injector.unused())
+                .flatMap(List::stream)
                 .toList();
     }
 

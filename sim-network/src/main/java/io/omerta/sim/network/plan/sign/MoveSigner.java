@@ -188,7 +188,9 @@ public final class MoveSigner {
     private Slot slot(PeerId account, Move move) {
         return Slot.after(
                 account,
-                move.find("after") == null ? null : entry(move, "after").id());
+                move.find("after") == null
+                        ? scene.beginning(account)
+                        : entry(move, "after").id());
     }
 
     /** The entry that a move names, or one of its outcomes. */

@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.v3.ledger.Fact.Term;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Terms;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.wire.Hash;
@@ -11,6 +12,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.ValueList;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The network in which a cheat signs, and the keys that it has. */
 public interface Scene {
@@ -34,7 +36,15 @@ public interface Scene {
     History history();
 
     /** The latest term of the path with a property, or else the present one. */
-    Term lastTerm(Predicate<Term> property);
+    default Term lastTerm(Predicate<Term> property) {
+        Terms terms = history().offices();
+        return terms.path().reversed().stream().filter(property).findFirst().orElseGet(terms::present);
+    }
+
+    /** What an entry follows whose move names none; null makes it the account's first. */
+    default @Nullable Hash beginning(PeerId account) {
+        return null;
+    }
 
     long clockSeconds();
 
