@@ -15,6 +15,7 @@ import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultKinds;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.shared.FullNodesSpec;
@@ -103,11 +104,22 @@ final class FullNodesSchema {
             "[]",
             "Full nodes that attack the protocol. Their traders still decide what they rent, without regard to their balances.");
 
+    private static final Key<List<Flaw>> WITHOUT = Key.withDefault(
+            "without",
+            new ListSchema<>(
+                    "defences",
+                    ChoiceSchema.among(
+                            Stream.of(Flaw.values()).filter(Flaw::isOfLedger).toList()),
+                    0,
+                    Flaw.values().length),
+            "[]",
+            "Defences of the ledger that all members lack, for controls.");
+
     static final Key<EconomicStudy> KEY = Key.optional(
             NAME,
             ObjectSchema.of(
                     "full nodes",
-                    List.of(MEMBERS, NETWORK, FAULTS, FAULTY, EconomyPlanSchema.KEY),
+                    List.of(MEMBERS, NETWORK, FAULTS, FAULTY, EconomyPlanSchema.KEY, WITHOUT),
                     FullNodesSchema::bind),
             "all members share one ledger, and exchange no messages",
             "Members of an economy of type nodes that run the real peer, ledger and exchange on a simulated network.");
@@ -272,6 +284,7 @@ final class FullNodesSchema {
                 faults,
                 fields.get(FAULTY),
                 plan,
+                fields.get(WITHOUT),
                 ProtocolParameters.compile(
                         null, ProtocolParameters.given(fields), ShippedTransactions.values().length)));
     }

@@ -16,8 +16,7 @@ import java.util.List;
 final class Economies {
     static final Path SHIPPED = Path.of("economics", "nodes");
 
-    static final String SMALL =
-            """
+    static final String SMALL = """
             schema_version: 3
             replications: 1
             economy:
@@ -50,7 +49,13 @@ final class Economies {
 
     /** Also asserts every property of the model, such as that money adds up. */
     static List<ReplicationFindings> run(Scenario scenario) {
-        List<ReplicationFindings> all = Replications.run(
+        List<ReplicationFindings> all = unchecked(scenario);
+        all.forEach(one -> one.checks().forEach(check -> assertTrue(check.held(), check::toString)));
+        return all;
+    }
+
+    static List<ReplicationFindings> unchecked(Scenario scenario) {
+        return Replications.run(
                         scenario.seed(),
                         scenario.replications(),
                         1,
@@ -58,8 +63,6 @@ final class Economies {
                         (completed, total, events) -> {},
                         new CancellationToken())
                 .values();
-        all.forEach(one -> one.checks().forEach(check -> assertTrue(check.held(), check::toString)));
-        return all;
     }
 
     static ReplicationFindings once(String text, String... changes) {

@@ -10,9 +10,6 @@ import java.util.Optional;
 
 /** Refuses a run whose workload or economy knows that it cannot fit the heap, which may take hours to fill. {@link HeapWatch} ends the others. */
 public final class HeapEstimate {
-    /** Of an economy; less than any identity takes, also one that has left or never trades. */
-    private static final double IDENTITY_BYTES = 600;
-
     private HeapEstimate() {}
 
     /** Why the scenario, or one of its variants, cannot fit the heap of this process; empty if it may. */
@@ -53,11 +50,9 @@ public final class HeapEstimate {
 
     public static Optional<HeapEstimator.Need> of(Scenario scenario) {
         if (scenario.subject() instanceof Subject.Economy economy) {
-            double identities = economy.study().identitiesKept();
-            return Optional.of(new HeapEstimator.Need(
-                    IDENTITY_BYTES * identities,
-                    String.format(Locale.ROOT, "it keeps about %,.0f present and former members", identities),
-                    "fewer members, or fewer that are replaced"));
+            return economy.study()
+                    .heap()
+                    .map(heap -> new HeapEstimator.Need(heap.bytes(), heap.cause(), heap.cheaper()));
         }
         return Capabilities.of(scenario, HeapEstimator.class).flatMap(workload -> workload.heap(scenario));
     }

@@ -54,6 +54,20 @@ final class EconomySetup {
         if (!economy.path("shocks").isEmpty()) {
             lines.put("Shocks", text(economy.path("shocks")));
         }
+        JsonNode full = SettingColumns.tree(scenario).path("full_nodes");
+        if (!full.isMissingNode()) {
+            lines.put("In full", text(full.path("members")));
+            lines.put("Their network", text(full.path("network")));
+            for (List<String> part : List.of(
+                    List.of("faults", "Faults"),
+                    List.of("faulty", "Faulty nodes"),
+                    List.of("moves", "Moves"),
+                    List.of("without", "Without"))) {
+                if (!full.path(part.get(0)).isEmpty()) {
+                    lines.put(part.get(1), text(full.path(part.get(0))));
+                }
+            }
+        }
         return lines;
     }
 
@@ -65,9 +79,9 @@ final class EconomySetup {
      */
     static List<Table> groups(Map<String, Scenario> scenarios, String remark) {
         Map<String, Map<List<String>, List<String>>> forms = new LinkedHashMap<>();
-        scenarios.forEach(
-                (variant, scenario) -> economy(scenario).path("groups").forEach(group -> forms.computeIfAbsent(
-                                group.path("name").asText(), any -> new LinkedHashMap<>())
+        scenarios.forEach((variant, scenario) -> economy(scenario)
+                .path("groups")
+                .forEach(group -> forms.computeIfAbsent(group.path("name").asText(), any -> new LinkedHashMap<>())
                         .computeIfAbsent(row(group), any -> new ArrayList<>())
                         .add(variant)));
         boolean differs = forms.values().stream()

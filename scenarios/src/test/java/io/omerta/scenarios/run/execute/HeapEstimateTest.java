@@ -11,6 +11,7 @@ import io.omerta.scenarios.run.Runs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 public class HeapEstimateTest {
@@ -40,6 +41,23 @@ public class HeapEstimateTest {
         assertEquals("fits", inOneGib("workload.days=365"));
 
         assertTrue(inOneGib("workload.days=365", "duration=365 d").contains("the history of 365,000 rentals"));
+    }
+
+    @Test
+    void anEconomyCountsWhatItsMembersRememberAndFullNodesItsHistory() {
+        String economy = """
+        schema_version: 3
+        economy: {type: nodes, groups: [{name: members, count: 10000, buys: {per_day: 0.1}, sells: {}}]}
+        """;
+        Function<List<String>, String> inSixtyFourMib = changes -> HeapEstimate.shortage(
+                        ScenarioLoader.loadText("economy.yaml", economy, Path.of(""), changes), 64L << 20)
+                .orElse("fits");
+
+        assertEquals("fits", inSixtyFourMib.apply(List.of("economy.days=30")));
+        assertTrue(inSixtyFourMib.apply(List.of()).contains("10,000 present and former members"));
+        assertTrue(inSixtyFourMib
+                .apply(List.of("economy.days=30", "full_nodes.members.members=1"))
+                .contains("the history of about 30,000 rentals"));
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -186,8 +187,8 @@ record NodesStudy(
     }
 
     @Override
-    public double identitiesKept() {
-        return ExpectedIdentities.of(this);
+    public Optional<Heap> heap() {
+        return Optional.of(ExpectedHeap.of(this));
     }
 
     @Override

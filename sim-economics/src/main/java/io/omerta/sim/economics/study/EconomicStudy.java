@@ -4,6 +4,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.List;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** A study of the economy: its parameters, and how one replication of it is made. Immutable. */
@@ -22,9 +23,18 @@ public interface EconomicStudy {
         return List.of();
     }
 
-    /** About how many identities one replication keeps in memory, so that a run which cannot fit is refused before it starts. */
-    default double identitiesKept() {
-        return 0;
+    /**
+     * A low estimate of the heap that one replication needs.
+     *
+     * @param cause what fills it, as a clause
+     * @param cheaper what to use instead
+     */
+    @API(status = API.Status.STABLE)
+    record Heap(double bytes, String cause, String cheaper) {}
+
+    /** So that a run which cannot fit is refused before it starts. */
+    default Optional<Heap> heap() {
+        return Optional.empty();
     }
 
     /** The model of one replication; everything in it follows from this study and the streams. */

@@ -1,9 +1,18 @@
 package io.omerta.sim.network.plan;
 
+import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.schema.ChoiceSchema;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The planted flaws of the benchmark. Each is named after the one defence that it removes from all honest nodes. */
@@ -119,6 +128,25 @@ public enum Flaw {
     /** The ledger rule that it removes, if any. */
     public Optional<Rule> rule() {
         return Optional.ofNullable(rule);
+    }
+
+    /** Whether it is all in the terms of a {@link #network}. */
+    public boolean isOfLedger() {
+        return rule != null || this == ALLOWANCE;
+    }
+
+    /** The terms of a network whose nodes have some flaws. */
+    public static Network network(Hash id, RuleSet rules, Collection<Flaw> flaws) {
+        Set<MoneyRule> defences = EnumSet.allOf(MoneyRule.class);
+        if (flaws.contains(ALLOWANCE)) {
+            defences.remove(MoneyRule.ALLOWANCE);
+        }
+        return new Network(
+                id,
+                new MoneyTerms(rules, defences),
+                LedgerTerms.of(
+                        rules,
+                        flaws.stream().flatMap(flaw -> flaw.rule().stream()).toList()));
     }
 
     /** Its change to a state machine, if any. */

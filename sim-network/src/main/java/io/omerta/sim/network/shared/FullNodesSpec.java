@@ -4,6 +4,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
@@ -22,6 +23,7 @@ public record FullNodesSpec(
         List<Fault> faults,
         List<Faulty> faulty,
         Plan plan,
+        List<Flaw> without,
         SessionProtocol protocol) {
     /** The name of the node that holds the shared ledger. */
     public static final String SHARED = "shared";
@@ -53,5 +55,6 @@ public record FullNodesSpec(
         places = List.copyOf(places);
         faults = List.copyOf(faults);
         faulty = List.copyOf(faulty);
+        without = List.copyOf(without);
     }
 }

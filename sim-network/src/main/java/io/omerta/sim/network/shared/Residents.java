@@ -10,13 +10,13 @@ import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ComputePort;
-import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.world.Identities;
@@ -57,7 +57,14 @@ final class Residents implements Participants {
     private final Map<PeerId, Resident> byId = new LinkedHashMap<>();
     private final @Nullable Resident[] tenants;
 
-    Residents(int places, RuleSet rules, long seed, Owners owners, Cheats cheats, Supplier<ComputePort> machines) {
+    Residents(
+            FullNodesSpec spec,
+            RuleSet rules,
+            long seed,
+            Owners owners,
+            Cheats cheats,
+            Supplier<ComputePort> machines) {
+        int places = spec.places().size();
         this.shared = places;
         this.owners = owners;
         this.cheats = cheats;
@@ -67,8 +74,7 @@ final class Residents implements Participants {
         this.steward = identities.of(STEWARD);
         this.vm = identities.of(VM);
         Reader reader = new Reader(
-                new io.omerta.protocol.v3.statement.Network(
-                        Hash.of(new byte[Hash.BYTES]), MoneyTerms.of(rules), LedgerTerms.of(rules, List.of())),
+                Flaw.network(Hash.of(new byte[Hash.BYTES]), rules, spec.without()),
                 identities.hasher(),
                 identities.verifier());
         this.founding = Founding.of(reader, steward, List.of(), List.of(steward.peerId()), Collections.emptyMap());

@@ -3,6 +3,7 @@ package io.omerta.sim.network.shared;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.UnpaidTime;
@@ -30,9 +31,12 @@ public final class SharedReport {
     private static final long BEFORE_NANOS = VirtualTime.HOUR;
     private static final long AFTER_NANOS = 3 * VirtualTime.HOUR;
 
-    /** @param agreeing the honest full nodes that run and hold the same statements as the shared ledger */
-    private record Sample(
-            long nanos, int running, int agreeing, long earnedMicros, long believedMicros, long sharedMicros) {}
+    /**
+     * @param agreeing the honest full nodes that run and hold the same statements as the shared ledger
+     * @param unpaidHereMicros by the providers' own ledgers
+     * @param unpaidThereMicros by the shared ledger
+     */
+    private record Sample(long nanos, int running, int agreeing, long unpaidHereMicros, long unpaidThereMicros) {}
 
     private record Span(long fromNanos, long untilNanos) {}
 
@@ -65,7 +69,7 @@ public final class SharedReport {
             until = span.fromNanos <= until ? Math.max(until, span.untilNanos) : until;
         }
         long from = Math.max(1, firstFaultNanos - BEFORE_NANOS);
-        long step = (until + AFTER_NANOS - from) / POINTS;
+        long step = (Math.min(until, EventKernel.MAX_TIME_NANOS - AFTER_NANOS) + AFTER_NANOS - from) / POINTS;
         for (int point = 0; point <= POINTS; point++) {
             world.network.kernel().scheduleControl(from + point * step, "sample of the full nodes", this::sample);
         }
@@ -81,9 +85,8 @@ public final class SharedReport {
         long agreeing = running.stream()
                 .filter(node -> node.archive().digest().equals(shared.archive().digest()))
                 .count();
-        long earned = 0;
-        long believed = 0;
-        long counted = 0;
+        long unpaidHere = 0;
+        long unpaidThere = 0;
         for (Lease lease : world.leases().all()) {
             MoneyLock lock = lease.lock;
             if (lock != null
@@ -91,13 +94,11 @@ public final class SharedReport {
                     && !lease.provider.isFaulty
                     && lease.askedNanos >= firstFaultNanos) {
                 History own = world.nodes.ledger(residents.home(lease.provider)).history();
-                earned += lease.earnedMicros;
-                believed += own.ledger().counts(lock.id()) ? lease.earnedMicros : 0;
-                counted += shared.history().ledger().counts(lock.id()) ? lease.earnedMicros : 0;
+                unpaidHere += own.ledger().counts(lock.id()) ? 0 : lease.earnedMicros;
+                unpaidThere += shared.history().ledger().counts(lock.id()) ? 0 : lease.earnedMicros;
             }
         }
-        samples.add(
-                new Sample(world.network.kernel().now(), running.size(), (int) agreeing, earned, believed, counted));
+        samples.add(new Sample(world.network.kernel().now(), running.size(), (int) agreeing, unpaidHere, unpaidThere));
     }
 
     /** Call it once, when all sessions are over and all faults have long ended. */
@@ -205,12 +206,11 @@ public final class SharedReport {
         if (!samples.isEmpty() && !world.spec.faulty().isEmpty()) {
             panels.add(panel(
                     "fault-earnings",
-                    "Earnings from faulty nodes",
-                    "The receipts that honest providers have taken from faulty nodes since the first fault, and those of them whose locks count.",
+                    "Receipts whose locks do not count",
+                    "What honest providers have earned from faulty nodes since the first fault, under locks that do not count. A provider knows of a loss when its own ledger shows it.",
                     Chart.Axis.linear("receipts", "cr"),
-                    curve("signed", sample -> (double) sample.earnedMicros / 1e6),
-                    curve("counts for its provider", sample -> (double) sample.believedMicros / 1e6),
-                    curve("counts on the shared ledger", sample -> (double) sample.sharedMicros / 1e6)));
+                    curve("on the shared ledger", sample -> (double) sample.unpaidThereMicros / 1e6),
+                    curve("on the provider's ledger", sample -> (double) sample.unpaidHereMicros / 1e6)));
         }
         if (!samples.isEmpty()) {
             panels.add(panel(

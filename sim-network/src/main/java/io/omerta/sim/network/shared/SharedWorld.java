@@ -65,8 +65,7 @@ public final class SharedWorld {
         this.kernel = kernel;
         this.network = spec.terrain().build(kernel, streams);
         this.cheats = new Cheats(spec, network, streams);
-        this.residents =
-                new Residents(spec.places().size(), rules, streams.seed(), owners, cheats, () -> leases().machines());
+        this.residents = new Residents(spec, rules, streams.seed(), owners, cheats, () -> leases().machines());
         this.nodes = new FullNodes(network, world(), new Events());
         this.guests = new Guests(kernel, residents, nodes);
         this.ledger = new SharedLedger(kernel, residents, nodes);

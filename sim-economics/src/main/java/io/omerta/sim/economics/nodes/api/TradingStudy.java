@@ -20,6 +20,10 @@ public interface TradingStudy {
     /** The most members that each group has at once, in the scenario's order. */
     Map<String, Integer> groupSizes();
 
+    /** Null if all members share one ledger. */
+    @Nullable
+    FullNodesSpec fullNodes();
+
     /**
      * The same study with some members in full.
      *

@@ -7,7 +7,6 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.peer.Frame;
@@ -19,7 +18,6 @@ import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
@@ -41,11 +39,9 @@ import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.world.FullNodes;
 import io.omerta.sim.network.world.StatementWords;
 import io.omerta.sim.network.world.WorldListener;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -101,17 +97,8 @@ final class Arena {
 
     /** With the challenge's terms and planted flaws. */
     private Reader newReader() {
-        LedgerTerms terms = LedgerTerms.of(rules, List.of());
-        for (Flaw flaw : challenge.planted()) {
-            terms = flaw.rule().map(terms::without).orElse(terms);
-        }
-        Set<MoneyRule> defences = EnumSet.allOf(MoneyRule.class);
-        if (challenge.planted().contains(Flaw.ALLOWANCE)) {
-            defences.remove(MoneyRule.ALLOWANCE);
-        }
-        MoneyTerms locks = new MoneyTerms(rules, defences);
         return new Reader(
-                new io.omerta.protocol.v3.statement.Network(members.hash(new Text("this network")), locks, terms),
+                Flaw.network(members.hash(new Text("this network")), rules, challenge.planted()),
                 members.hasher,
                 members.verifier);
     }
