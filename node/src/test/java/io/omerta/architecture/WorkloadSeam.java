@@ -30,6 +30,7 @@ final class WorkloadSeam {
                     "io.omerta.sim.network.club..",
                     "io.omerta.sim.network.fuzz..",
                     "io.omerta.sim.network.world..",
+                    "io.omerta.sim.network.shared..",
                     "io.omerta.sim.network.plan..",
                     "io.omerta.sim.network.protocol..",
                     "io.omerta.scenarios.builtin..",

@@ -30,6 +30,11 @@ public final class SessionRules implements ScenarioRules {
     }
 
     @Override
+    public List<Key<EconomicStudy>> economyKeys() {
+        return List.of(FullNodesSchema.KEY);
+    }
+
+    @Override
     public List<List<String>> synonyms() {
         return Stream.of(ProtocolRule.values())
                 .map(RulesSchema::paths)
@@ -64,6 +69,7 @@ public final class SessionRules implements ScenarioRules {
 
     @Override
     public void check(Fields fields) {
+        FullNodesSchema.checkEconomy(fields);
         WorkloadSpec workload = fields.find(ScenarioSchema.WORKLOAD);
         EconomicStudy study = ScenarioSchema.study(fields);
         if (workload != null) {

@@ -47,7 +47,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the network of a scenario. */
-final class NetworkSchema {
+public final class NetworkSchema {
     private static final Key<String> ID =
             Key.required("id", TextSchema.key("a node id", "alice"), "Name of the node, unique.");
     private static final Key<String> REGION =
@@ -171,7 +171,7 @@ final class NetworkSchema {
             .checking(PathsSchema::checkPaths);
 
     /** The same without the keys for nodes and their neighbours. The nodes are those that an earlier key has shared. */
-    static final ObjectSchema<NetworkModel> OF_SHARED_NODES = ObjectSchema.of(
+    public static final ObjectSchema<NetworkModel> OF_SHARED_NODES = ObjectSchema.of(
                     "a network",
                     ROOT.keys().stream()
                             .filter(key -> !List.of(NODES, OVERLAY).contains(key))

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFile;
@@ -17,6 +18,9 @@ public interface ScenarioRules {
 
     /** Top-level keys of its own. They are read before the workload and the economy, which can ask what they {@link io.omerta.sim.schema.Names#share share}. */
     List<Key<?>> keys();
+
+    /** Top-level keys that are read after {@code economy}. The value of each is that study with something added, and takes its place. */
+    List<Key<EconomicStudy>> economyKeys();
 
     /** Groups of dotted keys that set the same value, each with a key below one of {@link #keys} first. */
     List<List<String>> synonyms();

@@ -147,6 +147,9 @@ public final class ScenarioSchema {
             StudyKinds.UNION,
             "a network scenario",
             "An economic study, in place of a network and workload.");
+    private static final List<Key<EconomicStudy>> ECONOMY_KEYS = ScenarioRules.ALL.stream()
+            .flatMap(rules -> rules.economyKeys().stream())
+            .toList();
     private static final Key<List<Fault>> FAULTS = Key.withDefault(
             "faults", new ListSchema<>("faults", FaultKinds.UNION, 0, 10_000), "[]", "Failures to inject.");
     private static final Key<RecoverySchema.Draft> RECOVERY = Key.optional(
@@ -239,7 +242,6 @@ public final class ScenarioSchema {
                             RECOVERY,
                             AGENTS,
                             ECONOMY,
-                            FullNodesSchema.KEY,
                             EXPECT,
                             ATTACK,
                             FIGURES,
@@ -253,11 +255,10 @@ public final class ScenarioSchema {
                     fields -> fields)
             .withAlternatives(List.of(
                     new Alternative(List.of(NETWORK, WORKLOAD), List.of(FAULTS, RECOVERY)),
-                    new Alternative(List.of(ECONOMY), List.of(FullNodesSchema.KEY))))
+                    new Alternative(List.of(ECONOMY), List.copyOf(ECONOMY_KEYS))))
             .checking(ScenarioSchema::checkTimes)
             .checking(ScenarioSchema::checkRecovery)
             .checking(ScenarioSchema::checkAgents)
-            .checking(FullNodesSchema::checkEconomy)
             .checking(fields -> ScenarioRules.ALL.forEach(rules -> rules.check(fields)))
             .checking(ScenarioSchema::checkComparison)
             .checking(ScenarioSchema::checkAttack)
@@ -268,6 +269,7 @@ public final class ScenarioSchema {
     private static List<Key<?>> withBuiltInKeys(Key<?>... general) {
         List<Key<?>> keys = new ArrayList<>(List.of(general));
         ScenarioRules.ALL.forEach(rules -> keys.addAll(keys.indexOf(NETWORK), rules.keys()));
+        keys.addAll(keys.indexOf(ECONOMY) + 1, ECONOMY_KEYS);
         return keys;
     }
 
@@ -466,9 +468,12 @@ public final class ScenarioSchema {
         return new Comparison(baseline == null ? variants.get(0).name() : baseline, draft.metrics());
     }
 
-    /** With its full nodes; null if there is none, or it has a problem. */
+    /** With what other keys add to it; null if there is none, or it has a problem. */
     public static @Nullable EconomicStudy study(Fields fields) {
-        return fields.find(fields.isGiven(FullNodesSchema.KEY) ? FullNodesSchema.KEY : ECONOMY);
+        return fields.find(ECONOMY_KEYS.reversed().stream()
+                .filter(fields::isGiven)
+                .findFirst()
+                .orElse(ECONOMY));
     }
 
     private static Subject subject(Fields fields) {

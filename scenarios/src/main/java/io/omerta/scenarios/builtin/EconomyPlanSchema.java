@@ -1,4 +1,4 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.scenarios.load.challenge.PlanKinds;

@@ -1,7 +1,9 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.load.NetworkSchema;
+import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.scenarios.load.session.ProtocolParameters;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.run.MeshNetwork;
