@@ -70,6 +70,18 @@ final class StewardCommands {
                     "members were connected through " + members.names(relays)
                             + ", and now need another relay; see \"omerta node status\"");
         }
+        List<PeerId> successors = node
+                .ledger()
+                .read(own -> own.node().history().offices().passedOver())
+                .stream()
+                .filter(peers::contains)
+                .toList();
+        if (!successors.isEmpty()) {
+            return answer.put(
+                    "next",
+                    "your handover to " + members.names(successors)
+                            + " undoes this if its missing sign-offs still arrive. To prevent that, the members appoint another steward with \"omerta node rekey\", who expels again");
+        }
         return answer.put(
                 "next",
                 list.listed().size() > 1 && node.connected().isEmpty()

@@ -178,6 +178,20 @@ public final class Terms {
                 .toList();
     }
 
+    /** Those to whom the present steward has handed over before it forced another term. Late sign-offs can still put them into office. */
+    public List<PeerId> passedOver() {
+        PeerId steward = present().steward();
+        return path().reversed().stream()
+                .takeWhile(term -> term.steward().equals(steward))
+                .skip(1)
+                .flatMap(term -> successors.of(term.id()).stream())
+                .flatMap(id -> Stream.ofNullable(term(id)))
+                .filter(term -> term.signer().equals(steward) && !term.steward().equals(steward))
+                .map(Term::steward)
+                .distinct()
+                .toList();
+    }
+
     /** Whether a term, a member list or an origin is one that a path can start from. */
     public boolean hasBegun(Hash id) {
         Term term = term(id);

@@ -437,6 +437,9 @@ class TermsTest {
         heir.remove(successor, true);
         club.run(Club.HOUR);
         assertFalse(payee.lists(successor));
+        assertEquals(
+                appoints ? List.of() : List.of(successor),
+                heir.history().offices().passedOver());
 
         gather(1, 2, 3);
         gather(0, 1, 2, 3, 4, 5, 6);
