@@ -112,6 +112,11 @@ public final class Archive {
         return index.digest(Range.ALL);
     }
 
+    /** Archives with equal keys hold the same statements. Unlike a {@link #digest}, it updates no Merkle tree. */
+    public Object likeness() {
+        return held.likeness();
+    }
+
     /** Testimony is reconciled only once {@link #setReconciled} says so. */
     public void add(Statement statement) {
         int highest = 0;

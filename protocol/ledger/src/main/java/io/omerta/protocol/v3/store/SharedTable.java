@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.store;
 
+import io.omerta.protocol.wire.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -79,6 +80,12 @@ final class SharedTable<K, V> implements Table<K, V> {
             unshared.remove(key);
         }
         choices[row.number] = choice;
+    }
+
+    /** Siblings that have chosen alike are equal, whatever their rows hold. */
+    @Override
+    public Object likeness() {
+        return unshared.isEmpty() ? List.of(rows, ByteString.of(Arrays.copyOf(choices, rows.byKey.size()))) : this;
     }
 
     @Override

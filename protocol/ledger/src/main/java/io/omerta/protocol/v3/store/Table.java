@@ -14,4 +14,9 @@ public interface Table<K, V> {
 
     /** Reads the whole table in a repeatable order. The action must not change this table. */
     void forEach(Consumer<V> action);
+
+    /** A cheap key for grouping tables. Those with equal keys have equal rows; others may have them too. */
+    default Object likeness() {
+        return this;
+    }
 }

@@ -1,6 +1,7 @@
 package io.omerta.protocol.v3.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +12,26 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class HeapStoreTest {
+    @Test
+    void tablesAreAlikeOnlyWithEqualRowsWhateverTheirOrder() {
+        HeapStore first = new HeapStore();
+        Table<Long, Long> one = first.history("rows", Codec.LONG, Codec.LONG);
+        Table<Long, Long> other = first.sibling().history("rows", Codec.LONG, Codec.LONG);
+        one.put(1L, 1L);
+        one.put(2L, 2L);
+        other.put(2L, 2L);
+        assertNotEquals(one.likeness(), other.likeness());
+        other.put(1L, 1L);
+        assertEquals(one.likeness(), other.likeness());
+
+        // The later values are beyond those that siblings share.
+        for (long value = 10; value < 30; value += 2) {
+            one.put(1L, value);
+            other.put(1L, value + 1);
+            assertNotEquals(one.likeness(), other.likeness());
+        }
+    }
+
     @Test
     void commonSummariesBehaveLikeSeparateMapsInTheOrderOfInsertion() {
         Random random = new Random(1);

@@ -82,9 +82,13 @@ public final class Earnings {
 
     Totals totals(List<History> histories, Predicate<PeerId> isHonest) {
         Totals unfolded = Totals.NONE;
-        for (Sale sale : List.copyOf(open.values())) {
-            long counted = leastMicros(sale, histories, History::ledger);
-            long firm = leastMicros(sale, histories, History::firm);
+        List<Sale> sales = List.copyOf(open.values());
+        long[] leastCounted = leastMicros(sales, histories, History::ledger);
+        long[] leastFirm = leastMicros(sales, histories, History::firm);
+        for (int i = 0; i < sales.size(); i++) {
+            Sale sale = sales.get(i);
+            long counted = leastCounted[i];
+            long firm = leastFirm[i];
             Totals own = isHonest.test(sale.consumer)
                     ? new Totals(sale.earnedMicros, counted, firm, 0)
                     : new Totals(0, 0, 0, Math.max(0, sale.servedMicros - counted));
@@ -100,13 +104,19 @@ public final class Earnings {
 
     /** VM time beyond what counts in all of these ledgers. */
     static long unpaidMicros(Sale sale, List<History> histories) {
-        return Math.max(0, sale.servedMicros - leastMicros(sale, histories, History::ledger));
+        return Math.max(0, sale.servedMicros - leastMicros(List.of(sale), histories, History::ledger)[0]);
     }
 
-    private static long leastMicros(Sale sale, List<History> histories, Function<History, Ledger> which) {
-        long least = histories.isEmpty() ? 0 : sale.earnedMicros;
-        for (int i = 0; i < histories.size() && least > 0; i++) {
-            least = Math.min(least, which.apply(histories.get(i)).paidMicros(sale.lock));
+    /** Reads one ledger after the other, since a thousand of them do not fit the processor's cache. */
+    private static long[] leastMicros(List<Sale> sales, List<History> histories, Function<History, Ledger> which) {
+        long[] least = sales.stream()
+                .mapToLong(sale -> histories.isEmpty() ? 0 : sale.earnedMicros)
+                .toArray();
+        for (History history : histories) {
+            Ledger ledger = which.apply(history);
+            for (int i = 0; i < least.length; i++) {
+                least[i] = least[i] > 0 ? Math.min(least[i], ledger.paidMicros(sales.get(i).lock)) : least[i];
+            }
         }
         return least;
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.rules.ProtocolRule;
 import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
@@ -211,11 +212,15 @@ public final class HistoryAudit {
                                 && together.stream().anyMatch(node -> !holds(node, id)));
     }
 
+    /** Most nodes hold the very same statements, and only one of them needs to compute its digest. */
     private Map<Hash, List<Integer>> byStatements(BitSet among) {
+        Map<Object, Hash> digests = new LinkedHashMap<>();
+        Function<Archive, Hash> digest =
+                archive -> digests.computeIfAbsent(archive.likeness(), first -> archive.digest());
         return among.stream()
                 .boxed()
                 .collect(Collectors.groupingBy(
-                        node -> ledger(node).archive().digest(), LinkedHashMap::new, Collectors.toList()));
+                        node -> digest.apply(ledger(node).archive()), LinkedHashMap::new, Collectors.toList()));
     }
 
     private boolean holds(int node, Hash id) {
