@@ -59,6 +59,13 @@ public enum ProtocolRule {
             new Limits("1 h", "365 d"),
             fullNodes(ECONOMY),
             "After how long a silent witness is proposed for replacement. A holiday should be shorter."),
+    BATCH_MEMBERS(
+            Kind.LOCAL,
+            NUMBER,
+            "200",
+            new Limits("0", "10000", "1"),
+            fullNodes(),
+            "From how many listed members on statements reach bystanders in batches, at most two minutes late. A smaller network would save little."),
 
     // ---- Sessions: parameters of the transactions, whose files have the same defaults
 

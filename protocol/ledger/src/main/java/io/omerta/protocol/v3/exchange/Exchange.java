@@ -25,12 +25,6 @@ public final class Exchange {
     /** A push leaves at once if the last one is this old. So statements share a message only when they are frequent. */
     static final long BATCH_MILLIS = 100;
 
-    /** After a change, one neighbour in this time is told the recent ids. */
-    static final long ANNOUNCE_MILLIS = 30_000;
-
-    /** A younger statement is not announced yet, since it may still be on its way along the tree. */
-    static final long IN_FLIGHT_MILLIS = 5_000;
-
     static final long GRAFT_MILLIS = 10 * 60_000;
     static final long ANSWER_MILLIS = 30_000;
     static final int ATTEMPTS_MAX = 5;
@@ -57,12 +51,14 @@ public final class Exchange {
     private final Transport transport;
     private final SpanningTree tree;
     private final Recent recent = new Recent();
+    private final Batching batching = new Batching(recent);
     private final Map<PeerId, Link> links = new LinkedHashMap<>();
     private final Set<PeerId> reconciling = new LinkedHashSet<>();
 
     private Download download = Download.NONE;
     private long questions;
     private boolean hasNews;
+    private boolean isHoldingBack;
     private boolean isLacking;
     private long actedMillis = Long.MIN_VALUE;
     private long batchMillis = Long.MIN_VALUE;
@@ -108,6 +104,15 @@ public final class Exchange {
     /** Empty unless the node is reconciling, and has gained something by it. */
     public Optional<Download> download() {
         return reconciling.isEmpty() || download.statements() == 0 ? Optional.empty() : Optional.of(download);
+    }
+
+    /** Says whether the network is large enough for {@link Batching}. */
+    public void setBatches(boolean batches) {
+        batching.setOn(batches);
+    }
+
+    public boolean batches() {
+        return batching.isOn();
     }
 
     /** Pushes a statement to a peer at once. */
@@ -158,8 +163,14 @@ public final class Exchange {
             // What passed while the tree was broken went past this link.
             link.owesAnnouncement |= isInTree && !link.isInTree;
             link.isInTree = isInTree;
+            link.isChild = tree.isChild(link.peer);
         }
         hasNews = true;
+    }
+
+    /** Passes on a statement that must not wait. */
+    public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
+        spread(statement, from, isOld, Urgency.CRITICAL, nowMillis);
     }
 
     /**
@@ -167,8 +178,9 @@ public final class Exchange {
      *
      * @param isOld whether it came by reconciliation. The other neighbours may well have it, so they get only its id.
      */
-    public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
+    public void spread(Statement statement, PeerId from, boolean isOld, Urgency urgency, long nowMillis) {
         recent.add(statement.id(), from, nowMillis);
+        batching.taken(urgency, tree.isParent(from));
         if (isOld) {
             download = new Download(
                     download.statements() + 1,
@@ -190,7 +202,7 @@ public final class Exchange {
                 }
             }
         }
-        announceMillis = Math.min(announceMillis, nowMillis + ANNOUNCE_MILLIS);
+        announceMillis = Math.min(announceMillis, batching.announceMillis(nowMillis));
         safetyNetMillis = Math.min(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
     }
 
@@ -210,6 +222,36 @@ public final class Exchange {
         } else if (link.reconciliation == null) {
             ask(link, new Reconciliation(archive), archive.digest(), nowMillis);
         }
+    }
+
+    /**
+     * Reconciles with a peer for which somebody waits. With {@link Batching}, two sets often differ by what waits for a batch, and
+     * finding that by digests would take several round trips. So both sides hand it over unasked. The peer gets this node's digest,
+     * and thus reconciles in turn, only if the sets still differ then.
+     */
+    public void meet(PeerId peer, long nowMillis) {
+        Link link = links.get(peer);
+        if (link == null || !batching.isOn()) {
+            reconcile(peer, nowMillis);
+            return;
+        }
+        List<Statement> unspread = unspread(link, nowMillis);
+        if (!unspread.isEmpty()) {
+            send(link, new Message.News(unspread, List.of()));
+        }
+        if (link.reconciliation == null) {
+            ask(link, new Reconciliation(archive), null, nowMillis);
+            link.meeting = questions;
+        }
+    }
+
+    /** What a peer may lack although the tree works, and was not handed yet. */
+    private List<Statement> unspread(Link link, long nowMillis) {
+        long start = Math.max(link.handedEnd, batching.unspreadStart(nowMillis));
+        link.handedEnd = recent.end();
+        List<Statement> statements = new ArrayList<>();
+        lookUp(recent.between(start, recent.end(), link.peer), statements);
+        return statements;
     }
 
     /**
@@ -237,8 +279,20 @@ public final class Exchange {
                     news.announced().stream().filter(id -> !archive.holds(id)).toList();
             missing.forEach(id -> want(peer, id));
             link.isRepairing = !missing.isEmpty() && link.isListed && !link.isInTree;
-        } else if (link.requests.size() < REQUESTS_MAX) {
-            link.requests.add(message.body());
+            Message.Ask overtaking = link.itsMeeting;
+            link.itsMeeting = null;
+            if (overtaking != null && link.isVisitor && recent.end() > link.itsMeetingEnd) {
+                // The question has overtaken what was handed over with it. Another answer saves a round trip.
+                request(link, overtaking, nowMillis);
+            }
+        } else {
+            request(link, message.body(), nowMillis);
+        }
+    }
+
+    private void request(Link link, Message.Body body, long nowMillis) {
+        if (link.requests.size() < REQUESTS_MAX) {
+            link.requests.add(body);
             answerRequests(link, nowMillis);
         }
     }
@@ -283,12 +337,22 @@ public final class Exchange {
         if (nowMillis >= announceMillis) {
             announceToOne(nowMillis);
         }
+        if (nowMillis >= batching.releaseMillis(tree.isRoot())) {
+            batching.release(nowMillis);
+            hasNews |= isHoldingBack;
+            isHoldingBack = false;
+        }
         // The second condition holds when the clock was set back.
         if (hasNews && (nowMillis >= batchMillis || nowMillis < batchMillis - BATCH_MILLIS)) {
             hasNews = false;
-            neighbours().forEach(link -> push(link, nowMillis));
+            for (Link link : links.values()) {
+                if (!link.isVisitor) {
+                    push(link, nowMillis);
+                }
+            }
         }
         long next = Math.min(hasNews ? batchMillis : NEVER, Math.min(announceMillis, safetyNetMillis));
+        next = Math.min(next, batching.releaseMillis(tree.isRoot()));
         for (Link link : links.values()) {
             next = Math.min(next, answerRequests(link, nowMillis));
             sendWanted(link);
@@ -302,7 +366,8 @@ public final class Exchange {
 
     /** The clock was set back, which must not lengthen any wait. */
     private void moveDeadlines(long nowMillis) {
-        announceMillis = atMost(announceMillis, nowMillis + ANNOUNCE_MILLIS);
+        batching.backdate(nowMillis);
+        announceMillis = atMost(announceMillis, batching.announceMillis(nowMillis));
         safetyNetMillis = atMost(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
         recent.backdate(nowMillis);
         for (Link link : links.values()) {
@@ -326,7 +391,9 @@ public final class Exchange {
         List<Hash> announced = link.owesAnnouncement ? announcement(link, recent.end(), nowMillis) : List.of();
         link.owesAnnouncement = false;
         boolean hasMoved = !tree.place().equals(link.toldPlace) || tree.isParent(link.peer) != link.toldIsParent;
-        if (link.outbox.isEmpty() && announced.isEmpty() && !hasMoved) {
+        boolean waits = link.isChild && nowMillis >= link.graftedUntilMillis && batching.holdsBack();
+        if ((link.outbox.isEmpty() || waits) && announced.isEmpty() && !hasMoved) {
+            isHoldingBack |= waits;
             return;
         }
         batchMillis = nowMillis + BATCH_MILLIS;
@@ -346,8 +413,8 @@ public final class Exchange {
      * in the tree, one outside it has a turn too. Otherwise one member that passes nothing on could get both push and announcement.
      */
     private void announceToOne(long nowMillis) {
-        long end = recent.endAt(nowMillis - IN_FLIGHT_MILLIS);
-        announceMillis = end < recent.end() ? nowMillis + ANNOUNCE_MILLIS : NEVER;
+        long end = batching.announce(nowMillis);
+        announceMillis = batching.announceMillis(nowMillis);
         boolean hasToldTree = false;
         for (Link link : neighbours()
                 .sorted(Comparator.comparingLong(each -> each.announced))
@@ -443,7 +510,9 @@ public final class Exchange {
 
     /** Returns about how many bytes it has sent. */
     private int answer(Link link, Message.Ask ask, long nowMillis) {
-        List<Statement> statements = new ArrayList<>();
+        link.itsMeeting = batching.isOn() && ask.isMeeting() ? ask : null;
+        link.itsMeetingEnd = recent.end();
+        List<Statement> statements = ask.isMeeting() ? unspread(link, nowMillis) : new ArrayList<>();
         int served = lookUp(ask.wanted(), statements);
         List<Message.Description> descriptions =
                 ask.ranges().stream().map(archive.index()::describe).toList();
@@ -457,23 +526,33 @@ public final class Exchange {
 
     private void advance(Link link, Message.Answer answer, long nowMillis) {
         Reconciliation reconciliation = link.reconciliation;
-        if (reconciliation == null || link.ask == null || answer.number() != link.ask.number()) {
+        if (reconciliation == null || link.ask == null) {
             return;
         }
-
-        if (!reconciliation.advance(link.ask, answer)
+        boolean isOfMeeting = link.meeting != 0 && answer.number() == link.meeting;
+        if (isOfMeeting && answer.descriptions().equals(List.of(archive.index().describe(Range.ALL)))) {
+            finish(link, true, nowMillis);
+        } else if (answer.number() != link.ask.number()) {
+            return;
+        } else if (!reconciliation.advance(link.ask, answer)
                 || (!link.isListed && reconciliation.idleRounds() > UNLISTED_IDLE_ROUNDS_MAX)) {
             fail(link);
+        } else if (isOfMeeting) {
+            ask(link, reconciliation, archive.digest(), nowMillis);
         } else if (reconciliation.isDone()) {
-            endReconciliation(link);
-            if (isLacking && link.isListed && !reconciliation.isComplete()) {
-                link.askAgainMillis = nowMillis + LACKING_MILLIS;
-            }
-            link.hasSentAll |= reconciliation.isComplete();
-            transport.reconciled(link.peer, reconciliation.isComplete());
+            finish(link, reconciliation.isComplete(), nowMillis);
         } else {
             ask(link, reconciliation, null, nowMillis);
         }
+    }
+
+    private void finish(Link link, boolean isComplete, long nowMillis) {
+        endReconciliation(link);
+        if (isLacking && link.isListed && !isComplete) {
+            link.askAgainMillis = nowMillis + LACKING_MILLIS;
+        }
+        link.hasSentAll |= isComplete;
+        transport.reconciled(link.peer, isComplete);
     }
 
     private void fail(Link link) {
@@ -485,6 +564,7 @@ public final class Exchange {
         reconciling.remove(link.peer);
         link.reconciliation = null;
         link.ask = null;
+        link.meeting = 0;
         link.askAgainMillis = NEVER;
     }
 

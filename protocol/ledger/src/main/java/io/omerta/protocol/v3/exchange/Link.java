@@ -41,6 +41,20 @@ final class Link {
 
     boolean isInTree = true;
 
+    /** Whether it has chosen this node as its parent. Only pushes to children wait for a batch. */
+    boolean isChild;
+
+    /** The number in {@link Recent} up to which statements were handed over in meetings. */
+    long handedEnd;
+
+    /** The number of the question with which this node has begun the running reconciliation as a meeting, or 0. */
+    long meeting;
+
+    /** Its last question if that began a meeting, until its next news; and the end of {@link Recent} at the answer. */
+    Message.@Nullable Ask itsMeeting;
+
+    long itsMeetingEnd;
+
     /** Whether a reconciliation has brought all that it had. */
     boolean hasSentAll;
 

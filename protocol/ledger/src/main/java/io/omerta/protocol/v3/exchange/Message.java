@@ -69,9 +69,15 @@ public record Message(Place place, boolean isToParent, Body body) {
             wanted = atMost(IDS_MAX, wanted);
             ranges = atMost(RANGES_MAX, ranges);
         }
+
+        /** Whether it can be the first question of {@link Exchange#meet}. */
+        boolean isMeeting() {
+            return digest == null && wanted.isEmpty() && ranges.equals(List.of(Range.ALL));
+        }
     }
 
     /**
+     * @param statements those that were wanted. If none were, they are news.
      * @param served how many of the wanted ids were looked up before the message was full
      * @param descriptions one for each range that was asked for
      */

@@ -43,6 +43,15 @@ final class SpanningTree {
         return Objects.equals(peer, parent);
     }
 
+    boolean isRoot() {
+        return parent == null;
+    }
+
+    boolean isChild(PeerId peer) {
+        Neighbour neighbour = neighbours.get(peer);
+        return neighbour != null && neighbour.isChild() && !isParent(peer);
+    }
+
     /** Whether statements are pushed to a neighbour. One in another tree may have no other way to get them. */
     boolean includes(PeerId peer) {
         Neighbour neighbour = neighbours.get(peer);

@@ -10,6 +10,7 @@
  * </ol>
  *
  * <p>The first two follow Plumtree (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees", 2007). Without changes nothing is sent.
+ * In a large and busy network, {@code Batching} makes both less frequent.
  * Nothing here judges a statement. Imports {@code store} and {@code statement}.
  */
 @NullMarked

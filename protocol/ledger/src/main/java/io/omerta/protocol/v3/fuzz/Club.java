@@ -6,6 +6,7 @@ import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rules.RuleSet;
+import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
@@ -29,6 +30,7 @@ public final class Club {
     public static final long MINUTE = 60 * SECOND;
     public static final long HOUR = 60 * MINUTE;
     static final long DAY = 24 * HOUR;
+    public static final long VISIT_DELAY_MILLIS = 100;
     private static final long START_MILLIS = 1_000 * DAY;
     public static final long GRANT = 1_000_000_000;
     public static final long FEE = LedgerTerms.STANDARD.feeMicros();
@@ -53,6 +55,8 @@ public final class Club {
     private long messages;
     private double lossRate;
     private boolean encodes;
+    private boolean hasVisits;
+    private long newsDelayMillis;
     private Consumer<Member> afterInput = member -> {};
     private BiConsumer<Member, Statement> afterStatement = (member, statement) -> {};
 
@@ -123,6 +127,24 @@ public final class Club {
 
     boolean encodes() {
         return encodes;
+    }
+
+    /** Whether members without a link reach each other as visitors. */
+    public void setVisits(boolean arrive) {
+        hasVisits = arrive;
+    }
+
+    /** Lets a visitor's other messages overtake its news. */
+    public void delayVisitorsNews(long millis) {
+        newsDelayMillis = millis;
+    }
+
+    long visitDelayMillis(Message message) {
+        return VISIT_DELAY_MILLIS + (message.body() instanceof Message.News ? newsDelayMillis : 0);
+    }
+
+    boolean hasVisits() {
+        return hasVisits;
     }
 
     /** Counts a message, and draws whether it arrives. */

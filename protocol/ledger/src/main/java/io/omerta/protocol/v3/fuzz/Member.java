@@ -313,6 +313,11 @@ public final class Member implements Transport {
                     to.deliver(id, message);
                 }
             });
+        } else if (club.hasVisits() && arrives) {
+            club.at(club.now() + club.visitDelayMillis(message), () -> {
+                to.node.links().visit(id, to.now());
+                to.deliver(id, message);
+            });
         }
     }
 

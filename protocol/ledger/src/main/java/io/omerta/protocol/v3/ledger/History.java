@@ -40,6 +40,12 @@ public final class History {
         /** A slot has a new candidate, testimony or seal, or the term has changed. */
         default void slotChanged(Slot slot) {}
 
+        /** The slot that {@link #slotChanged} names next has rivals. */
+        default void contested() {}
+
+        /** It has another decided winner, or its first. */
+        default void decided() {}
+
         /** There is a new statement of office, or the {@link History#unsealedActs} or their testimony have changed. */
         default void officesChanged() {}
 
@@ -299,7 +305,13 @@ public final class History {
 
     private void count(Testimony testimony) {
         testimonies.put(testimony.id(), testimony);
-        hear(testimony).forEach(this::update);
+        for (Fact named : hear(testimony)) {
+            if (named instanceof Candidate candidate && slots.standsAfterTestimony(candidate)) {
+                observer.slotChanged(candidate.slot());
+            } else {
+                update(named);
+            }
+        }
     }
 
     private void followOffices(boolean haveTermsChanged, boolean hasRollChanged) {
@@ -401,6 +413,12 @@ public final class History {
         }
         if (before == null || !Objects.equals(before.decided(), after.decided())) {
             firm.follow(slot, after.decided());
+            if (after.decided() != null) {
+                observer.decided();
+            }
+        }
+        if (slots.candidates(slot).size() > 1) {
+            observer.contested();
         }
         observer.slotChanged(slot);
     }

@@ -203,6 +203,18 @@ public final class Slots {
         return unsealed.get(slot);
     }
 
+    /** Whether a {@link #review} would find nothing new after a testimony: it has no rival, and has too few votes or its quorum already. */
+    boolean standsAfterTestimony(Candidate candidate) {
+        Standing standing = unsealed.get(candidate.slot());
+        return standing != null
+                && terms.has(Rule.LASTING_TESTIMONY)
+                && terms.has(Rule.PRESENT_QUORUM)
+                && (standing.decided() != null
+                        || votes.of(candidate.id()).size()
+                                < terms.quorum(offices.present().witnesses().size()))
+                && candidates(candidate.slot()).size() == 1;
+    }
+
     /** Brings the summary up to date after a change in a slot. */
     Standing review(Slot slot) {
         List<Candidate> rivals = candidates(slot);

@@ -8,6 +8,7 @@ import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.exchange.Exchange;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.exchange.Urgency;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.OfOffice;
@@ -69,6 +70,7 @@ public final class LedgerNode {
     private final Links links;
     private final Serving serving;
     private final Office office;
+    private final Spreading spreading;
     private final Signers signers = new Signers();
     private final List<Watcher> watchers = new ArrayList<>(0);
 
@@ -97,6 +99,7 @@ public final class LedgerNode {
         this.exchange = new Exchange(self, archive, isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, isListed, wiring);
         this.links = new Links(self, reader, exchange, intake, new Visitors(isListed), this::wake);
+        this.spreading = new Spreading(self, rules, history, exchange, links);
         this.payer = new Payer(author, store, history, archive, () -> !isSilent);
         Steward steward = new Steward(rules, author, store, history, archive, restore);
         duties.put(Role.PAYER, payer);
@@ -108,7 +111,7 @@ public final class LedgerNode {
                 self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), isListed);
         this.witnessChoice = new WitnessChoice(rules, store, history);
 
-        this.serving = new Serving(provider, this::wake);
+        this.serving = new Serving(provider, this::expectLock, this::wake);
         this.office = new Office(
                 author, reader.hasher(), history, steward, follower, witnessChoice, restore, this::publish, this::wake);
     }
@@ -160,8 +163,9 @@ public final class LedgerNode {
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
         if (rollChanges != history.roll().changes()) {
             rollChanges = history.roll().changes();
-            exchange.listChanged(nowMillis);
+            spreading.listChanged(nowMillis);
         }
+        spreading.act(nowMillis);
         boolean waits = office.dutiesWait();
         exchange.setLacking(office.lags() || waits, nowMillis);
         wakeMillis = Math.min(next, exchange.act(nowMillis));
@@ -240,7 +244,7 @@ public final class LedgerNode {
         Statement payment = author.payment(payer.head(), payee, amountMicros, nowMillis, request);
         publish(payment, nowMillis);
         wake(nowMillis);
-        links.tellIfVisitor(payee, payment);
+        links.tellParty(payee, payment);
         return payment.id();
     }
 
@@ -343,6 +347,12 @@ public final class LedgerNode {
 
     // ---- Between the parts
 
+    private void expectLock() {
+        if (spreading.expectLock()) {
+            wakeMillis = 0;
+        }
+    }
+
     private void publish(Statement statement, long nowMillis) {
         intake.offer(statement, self, nowMillis);
         if (!archive.holds(statement.id())) {
@@ -375,6 +385,16 @@ public final class LedgerNode {
         }
 
         @Override
+        public void contested() {
+            spreading.raise(Urgency.CRITICAL);
+        }
+
+        @Override
+        public void decided() {
+            spreading.raise(Urgency.AWAITED);
+        }
+
+        @Override
         public void officesChanged() {
             haveOfficesChanged = true;
             duties.values().forEach(Duty::officesChanged);
@@ -404,7 +424,7 @@ public final class LedgerNode {
             boolean isFetched = links.isFetching();
             witnessChoice.taken(fact, isFetched, nowMillis);
             provider.taken(statement, fact, nowMillis);
-            exchange.spread(statement, from, isFetched, nowMillis);
+            spreading.taken(statement, fact, from, isFetched, nowMillis);
             if (fact instanceof OfOffice office && !isFetched) {
                 Stream.concat(
                                 office.needs().money().stream(),

@@ -97,7 +97,7 @@ public final class Links {
 
     private void take(PeerId from, Message message, long nowMillis) {
         if (exchange.isLinked(from)) {
-            isFetching = message.body() instanceof Message.Answer;
+            isFetching = message.body() instanceof Message.Answer answer && answer.served() > 0;
             message.body().statements().forEach(statement -> intake.offer(statement, from, nowMillis));
             isFetching = false;
             exchange.receive(from, message, nowMillis);
@@ -117,7 +117,7 @@ public final class Links {
 
     /** Exchanges statements with a neighbour, and tells the {@link Transport} how that ended. With a payee, this makes forks rare. */
     public void reconcile(PeerId peer, long nowMillis) {
-        exchange.reconcile(peer, nowMillis);
+        exchange.meet(peer, nowMillis);
         wake.accept(nowMillis);
     }
 
@@ -150,10 +150,20 @@ public final class Links {
         return isFetching;
     }
 
-    /** Nothing is pushed to a visitor, so one that needs a statement is told. */
-    void tellIfVisitor(PeerId peer, Statement statement) {
-        if (visitors.has(peer)) {
+    /** Nothing is pushed to a visitor, and a neighbour's pushes may wait for a batch. So one that needs a statement is told. */
+    void tellParty(PeerId peer, Statement statement) {
+        if (visitors.has(peer) || (exchange.batches() && exchange.isLinked(peer))) {
             exchange.tell(peer, statement);
+        }
+    }
+
+    /** Exchanges statements with these, neighbours or not. It is no input. */
+    void meet(List<PeerId> peers, long nowMillis) {
+        for (PeerId peer : peers) {
+            if (!peer.equals(self)) {
+                visit(peer, nowMillis);
+                exchange.meet(peer, nowMillis);
+            }
         }
     }
 

@@ -90,6 +90,29 @@ class GrowthTest {
         return node;
     }
 
+    /** A review reads the slot's seals and its candidates once more. */
+    @Test
+    void onlyTheTestimonyThatDecidesASlotWithoutRivalsHasItReviewed() {
+        LedgerNode node = start();
+        List<Hash> payments = accounts.stream()
+                .map(account -> give(account.author.payment(null, own.id, 1, club.now())))
+                .toList();
+        deliver(node);
+        List<Long> accessesOfASlot = new ArrayList<>();
+        for (Identity witness : accounts.subList(0, 4)) {
+            give(witness.author.testimony(node.history().offices().present().name(), payments));
+            long before = store.accesses;
+            deliver(node);
+            accessesOfASlot.add((store.accesses - before) / payments.size());
+            assertEquals(
+                    accessesOfASlot.size() >= 3,
+                    node.history().slots().isDecided(node.history().fact(payments.getFirst())));
+        }
+
+        assertEquals(
+                List.of(2L, 2L, 2L), List.of(accessesOfASlot.get(0), accessesOfASlot.get(1), accessesOfASlot.get(3)));
+    }
+
     private Hash give(Statement statement) {
         signed.add(statement);
         return statement.id();
