@@ -46,6 +46,22 @@ class FullNodeEconomyIT {
             full_nodes: {members: {buyer: 1, island: 1}}
             """;
 
+    /** The six islands are the witnesses besides the steward, since the others are less available. */
+    private static final String ISLANDS = """
+            schema_version: 3
+            replications: 1
+            economy:
+              type: nodes
+              days: 20
+              groups:
+                - {name: buyer, count: 1, sells: {available: 0.999}}
+                - {name: island, count: 6, sells: {}}
+                - {name: shop, count: 6, sells: {available: 0.999}}
+            full_nodes:
+              members: {buyer: 1, island: 6, shop: 1}
+              faults: [{type: partition, at: 1 d, duration: 19 d, groups: [{group: island}, others]}]
+            """;
+
     private static final String PARTITION =
             "full_nodes.faults=[{type: partition, at: 1 d, duration: 4 h, groups: [[island-1], [shared]]}]";
     private static final String TWO_JOBS =
@@ -179,6 +195,29 @@ class FullNodeEconomyIT {
 
         assertEquals(1, value(run, "full.forced_terms"));
         assertEquals(0, value(run, "ledger.undecided"));
+    }
+
+    /** The islands are a quorum, until the steward's owner gives up on them. */
+    @Test
+    void aForcedTermMayOverturnWhatTheWitnessesBeyondAPartitionHaveDecided() {
+        ReplicationFindings run = once(
+                ISLANDS,
+                "full_nodes.moves=[{type: pay, at: 25 h, name: first, by: buyer-1, to: island-1, amount: 300 cr, told: [island-1]},"
+                        + " {type: pay, at: 18 d, name: second, by: buyer-1, to: shop-1, amount: 300 cr, told: [shared]}]");
+
+        assertEquals(1, value(run, "full.overturned_by_force"));
+    }
+
+    @Test
+    void aFirmLockMayBeLostWithTheLastMembersThatHaveIt() {
+        ReplicationFindings run = once(
+                ISLANDS,
+                "economy.days=4",
+                "full_nodes.faults[0].duration=3 d",
+                "G1.decides={type: undercutter, renames: 2 d}",
+                "economy.jobs=[{at: 25 h, consumer: 1, provider: 2, hours: 0.1}]");
+
+        assertEquals(1, value(run, "full.sessions"));
     }
 
     @Test

@@ -84,6 +84,9 @@ public final class SharedLedger {
     /** Does nothing if it is not forced, and the last term still waits. */
     public void propose(List<PeerId> witnesses, boolean isForced) {
         if (node().office().termRefusal(isForced).isEmpty()) {
+            if (isForced) {
+                nodes.dossier().forcedInOffice();
+            }
             call(node -> node.office().propose(witnesses, isForced, nowMillis()));
         }
     }

@@ -174,6 +174,13 @@ public final class Dossier {
         });
     }
 
+    /** A node has another owner, who brings some of the statements. The former one will never sign again, and so forgets nothing. */
+    void replaced(int node, Predicate<Hash> isBrought) {
+        unread.remove(node);
+        views.remove(node);
+        statements.forEach((id, copies) -> copies.holders().set(node, isBrought.test(id)));
+    }
+
     /** An owner has forced a term, as the steward or to be appointed. */
     public void forcedInOffice() {
         wasForced = true;

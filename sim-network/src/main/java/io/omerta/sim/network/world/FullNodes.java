@@ -307,6 +307,7 @@ public final class FullNodes {
         addRefusals(node, earlierRefusals);
         running[node] = null;
         restored.clear(node);
+        dossier.replaced(node, new Archive(store.copy(), world.rules().reader())::holds);
     }
 
     /** Keeps the journals of a long run short. */
