@@ -197,6 +197,16 @@ class FullNodeEconomyIT {
         assertEquals(0, value(run, "ledger.undecided"));
     }
 
+    @Test
+    void whatSilentWitnessesLeaveUndecidedIsCountedBeforeTheyReturnForTheJudge() {
+        String[] silence = {"economy.days=4", "economy.shocks=[{at: 1 d, witnesses_silent: 3}]"};
+
+        assertEquals(
+                value(once(MARKET, silence), "ledger.undecided"),
+                value(once(MARKET + "full_nodes: {members: {members: 4}}", silence), "ledger.undecided"),
+                1);
+    }
+
     /** The islands are a quorum, until the steward's owner gives up on them. */
     @Test
     void aForcedTermMayOverturnWhatTheWitnessesBeyondAPartitionHaveDecided() {

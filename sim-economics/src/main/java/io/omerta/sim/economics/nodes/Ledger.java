@@ -20,6 +20,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class Ledger {
     private final Set<PeerId> listed = new LinkedHashSet<>();
     private long createdMicros;
     private long digest;
+    private OptionalDouble lastUndecidedPercent = OptionalDouble.empty();
 
     private final Providers providers = new Providers(this);
     private final Books books;
@@ -195,8 +197,9 @@ final class Ledger {
         stewardship.beginOffice(day);
     }
 
-    /** After the last day. The judge asks what the witnesses have decided when nothing is in their way. */
+    /** What the witnesses decide from now on is for the judge, and no result of the economy. */
     void wakeAll() {
+        lastUndecidedPercent = OptionalDouble.of(undecidedPercent());
         stewardship.wakeAll();
     }
 
@@ -262,17 +265,21 @@ final class Ledger {
         }
     }
 
-    List<Observation> observations() {
+    private double undecidedPercent() {
         History history = history();
         long undecided = history.slots().unsealed().stream()
                 .filter(slot -> history.slots().decided(slot) == null)
                 .count();
+        return 100.0 * undecided / books.candidates();
+    }
+
+    List<Observation> observations() {
         return List.of(
                 new Observation(
                         "ledger.undecided",
                         "payments, locks and closings that are not decided at the end",
                         "%",
-                        100.0 * undecided / books.candidates()),
+                        lastUndecidedPercent.orElseGet(this::undecidedPercent)),
                 new Observation(
                         "ledger.limit_reached",
                         "locks that a provider refused at its limits, also in the warm-up",

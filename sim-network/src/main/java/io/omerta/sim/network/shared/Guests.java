@@ -6,7 +6,6 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
@@ -98,9 +97,7 @@ final class Guests {
         if (guest == null) {
             guest = new Guest(resident);
             running.put(resident, guest);
-            guest.take(new Input.Start(List.of()));
-            // A witness among them testifies on the shared ledger.
-            guest.take(new LedgerCommand.Abstain(EnumSet.of(Role.WITNESS)).toInput());
+            guest.start();
         }
         return guest;
     }
@@ -140,9 +137,22 @@ final class Guests {
             this.review = at(kernel.now() + IDLE_NANOS, resident, this);
         }
 
+        /** A witness among them testifies on the shared ledger, if at all. It must know before its start, which does what is due. */
+        void start() {
+            peer.onLedger(
+                    clockNanos(),
+                    node -> node.abstain(EnumSet.of(Role.WITNESS), World.clockMillis(kernel.now())),
+                    this);
+            take(new Input.Start(List.of()));
+        }
+
+        private long clockNanos() {
+            return World.EPOCH_MILLIS * VirtualTime.MILLISECOND + kernel.now();
+        }
+
         void take(Input input) {
             long millis = World.clockMillis(kernel.now());
-            long clockNanos = World.EPOCH_MILLIS * VirtualTime.MILLISECOND + kernel.now();
+            long clockNanos = clockNanos();
             if (!unseen.isEmpty()) {
                 peer.onLedger(clockNanos, node -> node.share(unseen, millis), this);
                 unseen.clear();
