@@ -197,6 +197,60 @@ class FullNodeEconomyIT {
         assertEquals(0, value(run, "ledger.undecided"));
     }
 
+    /** Member 0 leaves, and 1 gets its place. Without the testimony of 1 there is no quorum. */
+    @Test
+    void aGuestThatGetsAPlaceTestifiesThere() {
+        ReplicationFindings run = once(
+                MARKET,
+                "economy.days=4",
+                "economy.groups=[{name: pair, count: 2, sells: {}}, {name: third, count: 1, sells: {}}]",
+                "full_nodes.members.pair=1",
+                "economy.shocks=[{at: 1 d, group: pair, leave: 0.5}]",
+                "economy.jobs=[{at: 1 h, consumer: 0, provider: 1, hours: 0.1}, {at: 50 h, consumer: 2, provider: 1, hours: 0.1}]");
+
+        assertEquals(2, value(run, "full.sessions"));
+        assertEquals(0, value(run, "full.waiting"));
+    }
+
+    @Test
+    void aNodeThatHasSleptRentsAtTheStartOfTheNextDay() {
+        String[] sleepers = {
+            "economy.days=8",
+            "G0={name: buyer, count: 1, sells: {available: 0.5}, decides: {type: schedule, strategies: [{extra_rentals: 1, rental_hours: 1}]}}",
+            "G1.sells.price=1 cr"
+        };
+
+        assertEquals(
+                credits(once(TRIO.replaceFirst("full_nodes.*", ""), sleepers), 1),
+                credits(once(TRIO, sleepers), 1),
+                0.1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause", "crash"})
+    void aPlacePassesOnWhileAFaultKeepsItsNodeFromStarting(String fault) {
+        ReplicationFindings run = once(
+                TRIO,
+                "economy.days=5",
+                "G1.decides={type: undercutter, renames: 1 d}",
+                "full_nodes.faults=[{type: " + fault + ", at: 30 h, duration: 2 d, nodes: [island-1]}]",
+                "full_nodes.moves=[{type: pay, at: 50 h, name: gift, by: island-1, to: buyer-1, amount: 1 cr}]");
+
+        assertEquals(320 + 1, credits(run, 0));
+    }
+
+    @Test
+    void aNodeThatWaitsToRestartMakesNoGift() {
+        String pause = "{type: pause, at: 1 h, duration: 2 d, nodes: [island-1]}";
+        String ring = "G1.decides={type: ring, names: 1}";
+        ReplicationFindings run = once(
+                TRIO,
+                ring,
+                "full_nodes.faults=[" + pause + ", {type: crash, at: 2 h, duration: 1 h, nodes: [island-1]}]");
+
+        assertEquals(1 + 2, value(run, "attack.fake_sales"));
+    }
+
     @Test
     void whatSilentWitnessesLeaveUndecidedIsCountedBeforeTheyReturnForTheJudge() {
         String[] silence = {"economy.days=4", "economy.shocks=[{at: 1 d, witnesses_silent: 3}]"};

@@ -11,6 +11,7 @@ import io.omerta.sim.random.RandomStreams;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Tells the network of an economy's full nodes who is there, day by day, and tells their nodes what the owners have set. */
 final class FullMembers implements Owners {
@@ -30,13 +31,18 @@ final class FullMembers implements Owners {
             world.fill(
                     group.spec.name(),
                     candidates.stream().filter(person -> person.isOnline).mapToInt(person -> person.number));
-            for (Identity person : group.people) {
-                if (person.isOnline && !person.isConnected()) {
-                    world.sleepToday(person.number);
-                }
-            }
         }
+        world.sleepToday(groups.stream()
+                .flatMap(group -> group.people.stream())
+                .filter(person -> person.isOnline && !person.isConnected())
+                .mapToInt(person -> person.number));
         world.compactJournals();
+    }
+
+    /** After the last day. The judge asks what the witnesses decide when nothing is in their way. */
+    void wakeAll() {
+        world.sleepToday(IntStream.empty());
+        economy.ledger.wakeAll();
     }
 
     @Override

@@ -54,7 +54,7 @@ record MemberView(Identity self, NodeEconomy economy) implements Member {
     @Override
     public long trustMicros(PeerId peer) {
         SharedWorld world = economy.ledger.world;
-        Belief belief = world != null && world.isInFull(self.number) ? world.belief(self.number) : self.belief;
+        Belief belief = world == null ? self.belief : world.belief(self.number).orElse(self.belief);
         return belief.spareMicros(peer, economy.ledger.nowSeconds());
     }
 

@@ -123,7 +123,7 @@ final class NodeEconomy implements ReplicationModel {
         rentals.start();
         if (full != null) {
             full.world.start();
-            kernel.scheduleControl(study.days() * VirtualTime.DAY + 2, "all witnesses are back", ledger::wakeAll);
+            kernel.scheduleControl(study.days() * VirtualTime.DAY + 2, "all witnesses are back", full::wakeAll);
         }
         for (int i = 0; i < study.jobs().size(); i++) {
             kernel.schedule(study.jobs().get(i).atNanos(), 1, listedType, 0, i, 0, 0, null);

@@ -39,9 +39,6 @@ final class SignedBooks implements Books, Watcher {
     /** The accounts whose holdings may have changed. */
     private final Set<PeerId> changed = new LinkedHashSet<>();
 
-    /** The full nodes that were told to withhold testimony. */
-    private final Set<Identity> withholding = new LinkedHashSet<>();
-
     private long drafts;
     private long candidates;
 
@@ -103,11 +100,7 @@ final class SignedBooks implements Books, Watcher {
                 .distinct()
                 .toList()) {
             if (holder(id) instanceof Identity witness && world.isInFull(witness.number)) {
-                boolean testifies = stewardship.signs(witness);
-                if (world.isRunning(witness.number)
-                        && (testifies ? withholding.remove(witness) : withholding.add(witness))) {
-                    world.setTestifies(witness.number, testifies);
-                }
+                world.setTestifies(witness.number, stewardship.signs(witness));
             } else if (holder(id) instanceof Identity witness && stewardship.isAwake(witness)) {
                 lodgers.add(witness.number);
             }

@@ -101,12 +101,10 @@ final class Plotters implements Scene {
 
     @Override
     public @Nullable Hash beginning(PeerId account) {
-        int home = residents.home(requireNonNull(residents.find(account)));
+        History history = world.history(requireNonNull(residents.find(account)));
         return beginnings
                 .computeIfAbsent(
-                        account,
-                        _ -> Optional.ofNullable(
-                                world.nodes.ledger(home).history().ledger().head(account)))
+                        account, _ -> Optional.ofNullable(history.ledger().head(account)))
                 .orElse(null);
     }
 

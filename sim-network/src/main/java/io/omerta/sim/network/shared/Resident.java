@@ -30,6 +30,9 @@ final class Resident {
     long awayUntilNanos;
     boolean hasLeft;
 
+    /** Whether its owner lets its full node testify. */
+    boolean testifies = true;
+
     /** Whether it has had a place that misbehaves at some time. */
     boolean isFaulty;
 

@@ -93,7 +93,7 @@ public final class SharedReport {
                     && lease.consumer.isFaulty
                     && !lease.provider.isFaulty
                     && lease.askedNanos >= firstFaultNanos) {
-                History own = world.nodes.ledger(residents.home(lease.provider)).history();
+                History own = world.history(lease.provider);
                 unpaidHere += own.ledger().counts(lock.id()) ? 0 : lease.earnedMicros;
                 unpaidThere += shared.history().ledger().counts(lock.id()) ? 0 : lease.earnedMicros;
             }

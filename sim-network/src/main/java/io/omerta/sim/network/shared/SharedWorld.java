@@ -9,6 +9,7 @@ import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
@@ -24,11 +25,11 @@ import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.session.behaviour.Occasion;
 import io.omerta.sim.network.world.FullNodes;
 import io.omerta.sim.network.world.Identities;
-import io.omerta.sim.network.world.Mishap;
 import io.omerta.sim.network.world.World;
 import io.omerta.sim.network.world.WorldListener;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Notice;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class SharedWorld {
     private final FaultInjector injector;
     private final Plotters plotters;
     private final SharedReport report;
+    private BitSet asleep = new BitSet();
 
     public SharedWorld(FullNodesSpec spec, RuleSet rules, EventKernel kernel, RandomStreams streams, Owners owners) {
         this.spec = spec;
@@ -179,30 +181,39 @@ public final class SharedWorld {
         });
     }
 
-    /** A member's computer sleeps for a day. If it does so tomorrow too, it does not wake in between. */
-    public void sleepToday(int member) {
-        Resident resident = residents.get(member);
-        resident.awayUntilNanos = kernel.now() + VirtualTime.DAY + 1;
-        if (resident.place != Resident.NO_PLACE) {
-            nodes.suffer(new Mishap.Absence(kernel.now(), resident.awayUntilNanos, resident.place, false));
-        }
+    /** The computers of these members sleep for a day, and those of all others wake now. */
+    public void sleepToday(IntStream members) {
+        BitSet places = new BitSet();
+        members.mapToObj(residents::get).forEach(resident -> {
+            resident.awayUntilNanos = kernel.now() + VirtualTime.DAY + 1;
+            if (resident.place != Resident.NO_PLACE) {
+                places.set(resident.place);
+            }
+        });
+        asleep.xor(places);
+        asleep.stream().forEach(place -> nodes.setSuspended(place, places.get(place)));
+        asleep = places;
     }
 
     /** Whether the full node of a member testifies while it is a witness. */
     public void setTestifies(int member, boolean testifies) {
-        command(
-                residents.get(member),
-                new LedgerCommand.Abstain(testifies ? EnumSet.noneOf(Role.class) : EnumSet.of(Role.WITNESS)).toInput());
+        Resident resident = residents.get(member);
+        if (resident.testifies != testifies) {
+            resident.testifies = testifies;
+            orderDuties(resident);
+        }
     }
 
-    /** Whether a fault keeps a member's node from running. */
+    private void orderDuties(Resident resident) {
+        command(
+                resident,
+                new LedgerCommand.Abstain(resident.testifies ? EnumSet.noneOf(Role.class) : EnumSet.of(Role.WITNESS))
+                        .toInput());
+    }
+
+    /** Whether a member's node is down or suspended. */
     public boolean isDown(int member) {
         return !network.isAwake(residents.home(residents.get(member)));
-    }
-
-    /** False while a member's node is down or suspended. */
-    public boolean isRunning(int member) {
-        return isRunning(residents.get(member));
     }
 
     private boolean isRunning(Resident resident) {
@@ -235,7 +246,7 @@ public final class SharedWorld {
     public long spendableMicros(int member) {
         Resident resident = residents.get(member);
         int node = residents.home(resident);
-        return network.isUp(node)
+        return nodes.isStarted(node)
                 ? Math.max(
                         0,
                         LedgerNode.spendableMicros(nodes.ledger(node).history(), resident.id())
@@ -248,9 +259,19 @@ public final class SharedWorld {
         return cheats.behaviour(residents.address(residents.get(member))) != null;
     }
 
-    /** The trust limits of a member that runs in full. */
-    public Belief belief(int member) {
-        return nodes.peer(residents.get(member).place).orElseThrow().ledger().belief();
+    /** The trust limits of a member whose full node has started; else empty. */
+    public Optional<Belief> belief(int member) {
+        int place = residents.get(member).place;
+        return place == Resident.NO_PLACE
+                ? Optional.empty()
+                : nodes.peer(place).map(peer -> peer.ledger().belief());
+    }
+
+    /** The ledger that a member holds. Until its node first starts, that is the shared one. */
+    History history(Resident resident) {
+        return nodes.peer(residents.home(resident))
+                .map(peer -> peer.ledger().node().history())
+                .orElseGet(ledger::history);
     }
 
     /** The payer signs at once. If it runs in full, the payee has the money when the exchange has brought it. */
@@ -278,7 +299,12 @@ public final class SharedWorld {
     private final class Events implements WorldListener {
         @Override
         public Machine starts(int node, Machine machine) {
-            Optional.ofNullable(residents.at(node)).ifPresent(leases::restarted);
+            Resident resident = residents.at(node);
+            if (resident != null) {
+                leases.restarted(resident);
+                // Its disk may be new, or say what it did as a guest, or have missed an order.
+                orderDuties(resident);
+            }
             return new Gateway(machine, residents.shared, node == residents.shared ? guests : null);
         }
 

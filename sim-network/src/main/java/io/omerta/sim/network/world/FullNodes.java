@@ -112,7 +112,17 @@ public final class FullNodes {
         mishaps.schedule(mishap);
     }
 
+    /** Begins or ends an absence whose length is not known in advance. */
+    public void setSuspended(int node, boolean isSuspended) {
+        mishaps.setAway(node, false, isSuspended);
+    }
+
     // ---- Reading, between two inputs of a node
+
+    /** False while a node is down, and while its restart waits for the end of a pause. */
+    public boolean isStarted(int node) {
+        return host.machine(node) != null;
+    }
 
     /** The peer that runs at a node, or ran last; empty before its first start. */
     public Optional<Peer> peer(int node) {

@@ -49,8 +49,8 @@ final class Mishaps implements SimHost.Route {
     private void begin(Mishap mishap) {
         switch (mishap) {
             case Mishap.Absence absence -> {
-                setAway(absence, true);
-                at(absence.untilNanos(), () -> setAway(absence, false));
+                setAway(absence.node(), absence.shutsDown(), true);
+                at(absence.untilNanos(), () -> setAway(absence.node(), absence.shutsDown(), false));
             }
             case Mishap.Split split -> {
                 setApart(split.side(), true);
@@ -63,13 +63,12 @@ final class Mishaps implements SimHost.Route {
         }
     }
 
-    private void setAway(Mishap.Absence absence, boolean isAway) {
-        int node = absence.node();
+    void setAway(int node, boolean shutsDown, boolean isAway) {
         NodeControl control = network.control();
         absences[node] += isAway ? 1 : -1;
-        if (absence.shutsDown() && isAway) {
+        if (shutsDown && isAway) {
             control.crash(node, false);
-        } else if (absence.shutsDown()) {
+        } else if (shutsDown) {
             control.restart(node);
         } else if (isAway) {
             control.pause(node);
