@@ -95,6 +95,13 @@ public final class Exchange {
         return Collections.unmodifiableSet(reconciling);
     }
 
+    /** Whether it reconciles with any peer. An unanswered meeting does not count. Or an absent witness would look like a download. */
+    public boolean isFetching() {
+        return reconciling.stream()
+                .map(peer -> requireNonNull(links.get(peer)))
+                .anyMatch(link -> link.ask == null || link.ask.number() != link.meeting);
+    }
+
     /** Whether a linked peer has sent all that it had, and nothing is being fetched from it now. */
     public boolean isInStepWith(PeerId peer) {
         Link link = links.get(peer);

@@ -123,7 +123,7 @@ public final class Links {
 
     /** Whether the node is fetching what it lacks from any peer. */
     public boolean isReconciling() {
-        return !exchange.reconciling().isEmpty();
+        return exchange.isFetching();
     }
 
     /** How far the node has come with that; empty if it has brought nothing. */

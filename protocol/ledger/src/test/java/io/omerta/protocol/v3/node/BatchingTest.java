@@ -216,6 +216,18 @@ class BatchingTest {
     }
 
     @Test
+    void anAbsentWitnessDoesNotMakeAPayeeLookBehind() {
+        Club club = network(true, 1);
+        Member payee = stranger(club, club.get(0));
+        club.setVisits(false);
+        club.get(10).pay(payee, 1);
+        club.run(10 * Millis.SECOND);
+
+        assertTrue(payee.node().links().isReconcilingWith(club.get(0).id));
+        assertFalse(payee.node().links().isReconciling());
+    }
+
+    @Test
     void partiesExchangeWhatWaitsInOneRoundTrip() {
         Club club = network(true, 1);
         Member consumer = club.get(10);
