@@ -119,14 +119,6 @@ public record ConfigKey<T>(
     public static final ConfigKey<Long> RECORDING_BYTES = new ConfigKey<>(
             "recording.max_size", "size", "256 MiB", "Length after which a recording ends.", false, Quantity::bytes);
 
-    public static final ConfigKey<Signatures> SIGNATURES = new ConfigKey<>(
-            "signatures",
-            "native or java",
-            "native",
-            "What verifies the signatures of statements. The verdicts are the same; native is faster, and on Linux needs glibc.",
-            false,
-            text -> Quantity.member(Signatures.class, text));
-
     public static final ConfigKey<MachineKind> MACHINES = new ConfigKey<>(
             "machines.kind",
             "none, qemu or process",
@@ -418,12 +410,6 @@ public record ConfigKey<T>(
             true,
             text -> Quantity.member(LogFormat.class, text));
 
-    /** The code that verifies signatures. */
-    public enum Signatures {
-        NATIVE,
-        JAVA
-    }
-
     /** What a node can rent out. */
     public enum MachineKind {
         NONE,
@@ -495,7 +481,6 @@ public record ConfigKey<T>(
                 JOURNAL_BYTES,
                 RECORDING,
                 RECORDING_BYTES,
-                SIGNATURES,
                 MACHINES,
                 MACHINES_COUNT,
                 MACHINES_CPUS,

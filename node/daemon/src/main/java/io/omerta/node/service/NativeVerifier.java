@@ -7,6 +7,7 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,8 +15,10 @@ import java.security.Provider;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.util.Environment;
 
 /**
  * Gives the verdicts of {@link Ed25519Verifier} with one verification, by BoringSSL. That encodes {@code S B - k A}, without the cofactor,
@@ -34,22 +37,27 @@ final class NativeVerifier implements Verifier {
     /** Only valid keys are kept, so that invalid ones displace nothing. */
     private final RecentlyUsed<PeerId, java.security.Signature> keys;
 
-    /** @throws NodeRefusedException if this computer cannot run the library */
-    NativeVerifier(Path nodeFolder, int keysMax) {
-        // The library tries only once in a process, so it gets a private folder in a place that has just worked.
-        try {
-            this.provider = NativeCode.load(nodeFolder, folder -> {
-                System.setProperty("org.conscrypt.native.workdir", folder.toString());
-                return Conscrypt.newProvider();
-            });
-        } catch (UnsatisfiedLinkError e) {
-            throw new NodeRefusedException(
-                    "the native library for signatures cannot be loaded (" + e.getMessage()
-                            + "); it needs macOS, or Linux with glibc. Elsewhere, write \"signatures: java\" in "
-                            + new NodeFolder(nodeFolder).config(),
-                    e);
-        }
+    NativeVerifier(Provider provider, int keysMax) {
+        this.provider = provider;
         this.keys = new RecentlyUsed<>(keysMax);
+    }
+
+    /** This verifier where its library runs, and {@link Ed25519Verifier} elsewhere. Only the speed differs. */
+    static Verifier orJava(Supplier<Provider> library, int keysMax) {
+        try {
+            // The library is built for glibc. Under musl it may load all the same, and crash the process later.
+            return Environment.isMuslLibc() ? new Ed25519Verifier(keysMax) : new NativeVerifier(library.get(), keysMax);
+        } catch (LinkageError | UncheckedIOException unavailable) {
+            return new Ed25519Verifier(keysMax);
+        }
+    }
+
+    /** The library tries only once in a process, so it gets a private folder in a place that has just worked. */
+    static Provider load(Path nodeFolder) {
+        return NativeCode.load(nodeFolder, folder -> {
+            System.setProperty("org.conscrypt.native.workdir", folder.toString());
+            return Conscrypt.newProvider();
+        });
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.omerta.node.service;
 
-import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
@@ -435,11 +434,8 @@ public record NodeFolder(Path root) {
     }
 
     /** The verifier of the node's peer, which takes all statements. */
-    Verifier verifier(NodeConfig config) {
-        return switch (config.get(ConfigKey.SIGNATURES)) {
-            case NATIVE -> new NativeVerifier(root, KEYS_MAX);
-            case JAVA -> new Ed25519Verifier(KEYS_MAX);
-        };
+    Verifier verifier() {
+        return NativeVerifier.orJava(() -> NativeVerifier.load(root), KEYS_MAX);
     }
 
     static NodeIdentity inProtocol(Signer signer, Verifier verifier) {

@@ -20,14 +20,17 @@ import java.nio.file.Path;
 final class PeerSetup {
     private PeerSetup() {}
 
-    /** What the peer of a folder is, as it runs and as it is replayed. */
+    /** What the peer of a folder is, for work with few signatures, such as a backup or a replay. */
     static LivePeer.Self self(NodeFolder folder, Identity identity, NodeConfig config) {
         return self(folder, identity, config, NodeFolder.inProtocol(identity.signer()));
     }
 
-    /** The same for a node that runs. It alone takes enough statements to be worth native code. */
+    /**
+     * The same with the verifier of a node that runs, which alone takes enough statements to be worth native code. {@code doctor} gets it
+     * too, since it opens a folder as {@code start} does.
+     */
     static LivePeer.Self running(NodeFolder folder, Identity identity, NodeConfig config) {
-        return self(folder, identity, config, NodeFolder.inProtocol(identity.signer(), folder.verifier(config)));
+        return self(folder, identity, config, NodeFolder.inProtocol(identity.signer(), folder.verifier()));
     }
 
     private static LivePeer.Self self(

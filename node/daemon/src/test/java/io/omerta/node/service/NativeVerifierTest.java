@@ -2,11 +2,11 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.omerta.node.config.ConfigKey;
-import io.omerta.node.config.NodeConfig;
 import io.omerta.protocol.crypto.CraftedSignatures;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import java.nio.file.Path;
+import java.security.Provider;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,16 +16,19 @@ class NativeVerifierTest extends CraftedSignatures {
 
     @Override
     protected Check newVerifier() {
-        return new NativeVerifier(folder, 1)::verify;
+        return new NativeVerifier(NativeVerifier.load(folder), 1)::verify;
     }
 
     @Test
-    void aNodeUsesItUnlessItsOwnerChoosesJava() {
-        NodeConfig config = NodeConfig.initial();
-        NodeFolder node = new NodeFolder(folder);
+    void aNodeUsesItWhereItsLibraryLoads() {
+        assertInstanceOf(NativeVerifier.class, new NodeFolder(folder).verifier());
+    }
 
-        assertInstanceOf(NativeVerifier.class, node.verifier(config));
-        assertInstanceOf(
-                Ed25519Verifier.class, node.verifier(config.with(ConfigKey.SIGNATURES, ConfigKey.Signatures.JAVA)));
+    @Test
+    void javaVerifiesWhereItDoesNot() {
+        Supplier<Provider> missing = () -> {
+            throw new UnsatisfiedLinkError("no conscrypt_openjdk_jni-linux-riscv64 in java.library.path");
+        };
+        assertInstanceOf(Ed25519Verifier.class, NativeVerifier.orJava(missing, 1));
     }
 }
