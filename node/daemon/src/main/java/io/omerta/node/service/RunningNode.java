@@ -93,7 +93,7 @@ public final class RunningNode implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean restarts;
 
-    private RunningNode(Start start, Supplier<JsonNode> page) throws IOException {
+    private RunningNode(Start start, Supplier<JsonNode> page, Runnable shrinkHeap) throws IOException {
         this.start = start;
         NodeExamination.requireRoom(start.folder());
         new FolderImport(start.folder(), start.passphrase()).run(start.log()::warn);
@@ -141,7 +141,7 @@ public final class RunningNode implements AutoCloseable {
             this.peer = opened(LivePeer.start(self, history.ports(ports), book));
             this.ledger = new LiveLedger(peer);
             opened(care.watch(peer));
-            opened(new IdleWatch(folder, this::freeMemory).start());
+            opened(new IdleWatch(folder, () -> freeMemory(shrinkHeap)).start());
             new NodeMembers(this).follow();
             admissions().found();
             this.migration = V3Migration.begin(this);
@@ -189,19 +189,27 @@ public final class RunningNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node.
+     * Starts a node that shares its process. It leaves the heap alone, since a collection would stop the others too.
      *
      * @throws NodeRefusedException if it cannot run; nothing of it runs then, and nothing is lost
      */
     public static RunningNode start(Start start) {
-        return start(start, NodeAdmin.NO_PAGE);
+        return start(start, NodeAdmin.NO_PAGE, () -> {});
     }
 
-    /** @param page gives the addresses of the owner's page, for {@code omerta open} */
+    /**
+     * Starts the node of this process.
+     *
+     * @param page gives the addresses of the owner's page, for {@code omerta open}
+     */
     public static RunningNode start(Start start, Supplier<JsonNode> page) {
+        return start(start, page, System::gc);
+    }
+
+    private static RunningNode start(Start start, Supplier<JsonNode> page, Runnable shrinkHeap) {
         start.folder().requireNode();
         try {
-            return new RunningNode(start, page);
+            return new RunningNode(start, page, shrinkHeap);
         } catch (JournalException e) {
             throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, e.isPassing());
         } catch (InvalidIdentityException | InvalidConfigException e) {
@@ -212,10 +220,10 @@ public final class RunningNode implements AutoCloseable {
     }
 
     /** The heap shrinks only in a full collection, to which an idle node never comes. */
-    private void freeMemory() {
+    private void freeMemory(Runnable shrinkHeap) {
         var unused = peer.look(any -> {
             history.dropCache();
-            System.gc();
+            shrinkHeap.run();
             return true;
         });
     }
@@ -538,6 +546,11 @@ public final class RunningNode implements AutoCloseable {
      */
     public void awaitEnd() throws InterruptedException {
         ended.await();
+    }
+
+    /** Throws what {@link #awaitEnd} would, without waiting. */
+    public void throwIfFailed() {
+        ended.throwIfFailed();
     }
 
     /** Stops at once, as in a crash. */
