@@ -178,7 +178,7 @@ final class Connection {
 
     /** Whether nothing has come along the path for some seconds, although it was asked for. */
     boolean isDoubtful(long now) {
-        return pulse.isDoubtful(now);
+        return pulse.isDoubtful(now, outbox.roundTripNanos());
     }
 
     MeshStatus.Peer status(long now) {

@@ -9,6 +9,8 @@ final class PeerLiveness {
     private static final long AFTER_ITS_PING = 14 * SECOND;
 
     private static final long SUSPICION = 3 * SECOND;
+    private static final long SUSPICION_MAX = 20 * SECOND;
+    private static final int ROUND_TRIPS = 6;
     private static final long GONE = 45 * SECOND;
 
     /** Time between two pings of which the first one is not answered. */
@@ -85,6 +87,11 @@ final class PeerLiveness {
     /** Whether nothing has come along the path for some seconds, although it was asked for. */
     boolean isDoubtful(long now) {
         return isUnanswered() && now - unansweredSince > SUSPICION;
+    }
+
+    /** The same, but a slow peer gets more time, since handshakes would add to the load that has made it slow. */
+    boolean isDoubtful(long now, long roundTripNanos) {
+        return isDoubtful(now + SUSPICION - Math.clamp(ROUND_TRIPS * roundTripNanos, SUSPICION, SUSPICION_MAX));
     }
 
     boolean isGone(long now) {

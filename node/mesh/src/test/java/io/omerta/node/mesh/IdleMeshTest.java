@@ -101,6 +101,28 @@ class IdleMeshTest {
         network.runUntil(() -> !right.received.isEmpty(), 5 * SECOND);
     }
 
+    /** Handshakes would add to the load that has made the peer slow. */
+    @Test
+    void aPeerThatAlwaysAnswersLateIsNotDoubted() {
+        network.paths(0, 2_500, 0);
+        for (int message = 0; message < 30; message++) {
+            left.send(hub, new byte[1]);
+            hub.send(left, new byte[1]);
+            network.runFor(6 * SECOND);
+        }
+        long before = hellos();
+        network.runFor(100 * SECOND); // between two changes of keys
+        assertEquals(before, hellos());
+        assertEquals(List.of(), hub.left);
+    }
+
+    private long hellos() {
+        return network.captured().stream()
+                .filter(each -> each.from().equals(left.address) && each.to().equals(hub.address))
+                .filter(each -> each.content()[Datagram.TYPE_AT] == Datagram.HELLO)
+                .count();
+    }
+
     @Test
     void aNodeWhoseClockIsSetAnnouncesItselfAgain() {
         left.clockErrorMillis = -15 * 60_000;
