@@ -102,15 +102,18 @@ public final class DevnetCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    /** The command with the one below it. */
+    /** The command with those below it. */
     public static CommandLine commandLine(Terminal terminal) {
-        return new CommandLine(new DevnetCommand(terminal)).addSubcommand(new DevnetCompareCommand(terminal));
+        return new CommandLine(new DevnetCommand(terminal))
+                .addSubcommand(new DevnetCompareCommand(terminal))
+                .addSubcommand(new DevnetSoakCommand(terminal));
     }
 
     /** What --json prints. */
     private record Report(List<String> steps, @Nullable String failure, List<Replayed> replays) {}
 
-    private record Replayed(String node, int inputs, String state, @Nullable String difference) {}
+    private record Replayed(
+            String node, int inputs, String state, @Nullable String difference) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -120,8 +123,8 @@ public final class DevnetCommand implements Callable<Integer> {
         if (nodes < Devnet.NODES_MIN || nodes > NODES_MAX) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),
-                    "a devnet has " + Devnet.NODES_MIN + " to " + NODES_MAX + " nodes, but " + nodes
-                            + " were asked for");
+                    "a devnet has " + Devnet.NODES_MIN + " to " + NODES_MAX + " nodes, but " + nodes + " were asked for"
+                            + (nodes > NODES_MAX ? "; \"omerta devnet soak\" runs more" : ""));
         }
         if (seconds < 0) {
             throw new CommandLine.ParameterException(

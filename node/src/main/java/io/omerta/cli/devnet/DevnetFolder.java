@@ -29,15 +29,31 @@ final class DevnetFolder {
      * @param kept a folder that stays with what is in it; null for one that does not
      */
     static int use(Terminal terminal, @Nullable Path kept, Devnets devnets) throws IOException {
+        return use(terminal, kept, false, devnets);
+    }
+
+    /** The same, but a temporary folder stays after a failure, for whoever looks into it. */
+    static int useKeepingFailures(Terminal terminal, @Nullable Path kept, Devnets devnets) throws IOException {
+        return use(terminal, kept, true, devnets);
+    }
+
+    private static int use(Terminal terminal, @Nullable Path kept, boolean keepsFailures, Devnets devnets)
+            throws IOException {
         try (Interruption interruption = new Interruption(terminal, Thread.currentThread())) {
             Path folder = kept == null ? Files.createTempDirectory("omerta-devnet-") : create(kept);
+            boolean hasFailed = true;
             try {
-                return devnets.run(folder);
+                int status = devnets.run(folder);
+                hasFailed = status != CliExit.HELD.code();
+                return status;
             } catch (InterruptedException e) {
+                hasFailed = false;
                 terminal.err().println("interrupted; the nodes have stopped");
                 return CliExit.INTERRUPTED.code();
             } finally {
-                if (kept == null) {
+                if (keepsFailures && hasFailed) {
+                    terminal.err().println("the nodes' folders and logs are kept in " + folder);
+                } else if (kept == null) {
                     delete(folder);
                 }
             }

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a node in a process that outlives the terminal, and waits until it takes commands. */
-record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal terminal) {
+public record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal terminal) {
     private static final long START_SECONDS = 120;
     private static final long JOIN_SECONDS = 30;
 
@@ -65,7 +65,7 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
         }
     }
 
-    static Path log(NodeFolder folder) {
+    public static Path log(NodeFolder folder) {
         return folder.root().resolve("node.log");
     }
 
@@ -77,12 +77,15 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
     }
 
     /** The node reads the passphrase from its standard input. */
-    static Process spawn(NodeFolder folder, char @Nullable [] passphrase) throws IOException {
+    public static Process spawn(NodeFolder folder, char @Nullable [] passphrase, String... javaOptions)
+            throws IOException {
         Path log = log(folder);
         if (Files.exists(log)) {
             DurableFile.rename(log, log.resolveSibling("node.log.earlier"));
         }
-        List<String> command = inOwnSession(ThisProgram.words());
+        List<String> java = new ArrayList<>(ThisProgram.words());
+        java.addAll(1, List.of(javaOptions));
+        List<String> command = inOwnSession(java);
         command.addAll(List.of("node", "start", "--data=" + folder.root()));
         if (passphrase != null) {
             command.add("--passphrase-file=/dev/stdin");

@@ -36,6 +36,8 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,17 +51,16 @@ public final class Devnet implements AutoCloseable {
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final long POLL_MILLIS = 50;
 
-    /** What the nodes of a devnet have in their configuration, before the key {@code machines}. */
+    /** What the nodes of a devnet have in their configuration, whatever it is for. */
     private static final String CONFIG = """
             listen: {address: 127.0.0.1, port: 0}
-            recording: {enabled: true}
             admin: {http: off}
             log: {level: warn}
             """;
 
     private final Founding founding;
     private final List<NodeFolder> folders;
-    private final List<RunningNode> running = new ArrayList<>();
+    private final List<RunningNode> running = new CopyOnWriteArrayList<>();
 
     private Devnet(Founding founding, List<NodeFolder> folders) {
         this.founding = founding;
@@ -102,6 +103,12 @@ public final class Devnet implements AutoCloseable {
 
     /** The same with that value of the key {@code rules}. */
     public static Devnet found(Path folder, Founding founding, String machines, String rules) {
+        return foundWith(
+                folder, founding, "recording: {enabled: true}\nmachines: " + machines + "\nrules: " + rules + "\n");
+    }
+
+    /** @param settings lines of each node's configuration, without the keys {@code listen}, {@code admin} and {@code log} */
+    public static Devnet foundWith(Path folder, Founding founding, String settings) {
         SecureRandom random = new SecureRandom();
         byte[] secret = new byte[NetworkKey.BYTES];
         random.nextBytes(secret);
@@ -114,13 +121,14 @@ public final class Devnet implements AutoCloseable {
             Signer signer = node.create(key, identity.toByteArray(), null, random);
             new StewardFile(node).write(first);
             node.found(Chain.begin(founding.timeMillis(), signer, new Sha256Hasher()), terms);
-            configure(node, CONFIG + "machines: " + machines + "\nrules: " + rules + "\n");
+            configure(node, CONFIG + settings);
             folders.add(node);
         }
         return new Devnet(founding, folders);
     }
 
-    static String name(int node) {
+    /** Of a node and its folder. */
+    public static String name(int node) {
         return "node-" + node;
     }
 
@@ -140,21 +148,22 @@ public final class Devnet implements AutoCloseable {
      * @param clock of all nodes
      */
     public void start(PrintStream log, @Nullable FaultProxy proxy, HostClock clock) {
+        start(any -> log, proxy, clock);
+    }
+
+    /** The same with a log for each node. */
+    public void start(IntFunction<PrintStream> logs, @Nullable FaultProxy proxy, HostClock clock) {
         for (int i = 0; i < folders.size(); i++) {
-            NodeFolder folder = folders.get(i);
-            NodeConfig config = NodeConfig.read(folder.config());
+            NodeConfig config = NodeConfig.read(folders.get(i).config());
             if (proxy != null) {
                 config = config.with(
                         ConfigKey.ADVERTISE,
                         List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port(i))));
             }
             if (i > 0) {
-                RunningNode first = running.get(0);
-                int port = proxy == null ? first.port() : proxy.port(0);
-                folder.introduce(List.of(new BootstrapPeer(first.peerId().toHex(), "127.0.0.1", port)));
+                introduce(i, 0, proxy == null ? running.get(0).port() : proxy.port(0));
             }
-            running.add(RunningNode.start(new RunningNode.Start(
-                    folder, config, null, clock, new EventLog(log, LogLevel.WARN, LogFormat.TEXT))));
+            running.add(run(i, config, logs.apply(i), clock));
             if (proxy != null) {
                 proxy.attach(i, running.get(i).port());
             }
@@ -170,6 +179,35 @@ public final class Devnet implements AutoCloseable {
                             steward.command(new LedgerCommand.Grant(member, founding.grantMicros()).toInput()));
             steward.command(new MemberCommand.SetWitnesses(founding.witnesses()).toInput());
         }
+    }
+
+    private RunningNode run(int node, NodeConfig config, PrintStream log, HostClock clock) {
+        return RunningNode.start(new RunningNode.Start(
+                folders.get(node), config, null, clock, new EventLog(log, LogLevel.WARN, LogFormat.TEXT)));
+    }
+
+    private void introduce(int node, int to, int port) {
+        folders.get(node)
+                .introduce(List.of(new BootstrapPeer(running.get(to).peerId().toHex(), "127.0.0.1", port)));
+    }
+
+    /** Lets a stopped node ask a running one first. Each start takes a new port, so the one that it has asked before may be elsewhere. */
+    public void introduce(int node, int to) {
+        introduce(node, to, running.get(to).port());
+    }
+
+    /**
+     * Starts a stopped node again, without a proxy.
+     *
+     * @throws NodeRefusedException if it cannot run
+     */
+    public void restart(int node, PrintStream log, HostClock clock) {
+        running.set(node, run(node, NodeConfig.read(folders.get(node).config()), log, clock));
+    }
+
+    /** A node in its latest life in this process, which may be over. */
+    public RunningNode node(int node) {
+        return running.get(node);
     }
 
     /**

@@ -38,7 +38,7 @@ public record Founding(
     }
 
     /** New identities with 1,000 credits each. The first is the steward. */
-    static Founding drawn(int nodes) {
+    public static Founding drawn(int nodes) {
         SecureRandom random = new SecureRandom();
         List<ByteString> keys = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {

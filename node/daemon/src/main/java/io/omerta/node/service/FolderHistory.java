@@ -66,6 +66,11 @@ public final class FolderHistory implements AutoCloseable {
         }
     }
 
+    /** Can be read until this is closed. */
+    public StoredHistory stored() {
+        return stored;
+    }
+
     /** See {@link HistoryJson#write}. */
     public void writeJson(OutputStream out, Runnable progress) throws IOException {
         if (store == null) {
