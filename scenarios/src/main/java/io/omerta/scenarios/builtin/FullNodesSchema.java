@@ -257,7 +257,7 @@ final class FullNodesSchema {
         List<Fault> faults = fields.get(FAULTS);
         for (int i = 0; i < faults.size(); i++) {
             String label = NAME + ".faults[" + i + "]";
-            if (faults.get(i).healedAt() > study.days() * VirtualTime.DAY) {
+            if (faults.get(i).quietAt() > study.days() * VirtualTime.DAY) {
                 fields.problem(FAULTS, label + " is not over by the economy's last day", byLastDay(study));
             }
             refuseShared(fields, FAULTS, faults.get(i).nodes(), label);

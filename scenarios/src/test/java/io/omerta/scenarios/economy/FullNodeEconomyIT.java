@@ -93,7 +93,9 @@ class FullNodeEconomyIT {
         assertTrue(value(real, "full.sessions") > 20);
         assertEquals(0, value(real, "full.contested"));
         for (int member = 0; member < 12; member++) {
-            assertEquals(credits(modelled, member), credits(real, member), 0.001);
+            // Receipts are in whole seconds, so a real session may cost one less. A member has about ten, at 1 cr an
+            // hour.
+            assertEquals(credits(modelled, member), credits(real, member), 10.0 / 3_600);
         }
     }
 

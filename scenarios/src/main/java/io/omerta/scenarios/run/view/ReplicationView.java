@@ -73,8 +73,8 @@ public final class ReplicationView {
             throws Exception {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
-            throw new InvalidInputException("there is nothing to play back: " + scenario.name()
-                    + " is a study without a network; see its report");
+            throw new InvalidInputException(
+                    "there is nothing to play back: " + scenario.name() + " is an economic study; see its report");
         }
         ScenarioModel model =
                 new ScenarioModel(drawn, seed, new PrimitiveKernel(drawn.queue()), AgentServices.recorded(scenario));

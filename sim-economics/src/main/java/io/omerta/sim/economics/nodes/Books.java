@@ -23,11 +23,14 @@ interface Books {
 
     // ---- The steward and the witnesses
 
-    /** Raises a member's grants to a total. */
-    void grant(Holder member, long totalMicros, @Nullable PolicyNote note);
+    /** Adds to a member's grants. */
+    void grant(Holder member, long micros, @Nullable PolicyNote note);
 
     /** A member has come onto the member list, or has left it. */
     default void listChanged(Holder member) {}
+
+    /** Signs the grants and listings that it has put off. */
+    default void signAdmissions() {}
 
     /** The steward's owner wants these witnesses. */
     void appoint(List<PeerId> witnesses);

@@ -26,6 +26,7 @@ final class FullMembers implements Owners {
 
     /** Called daily, when it is known who is online. A vacant place goes to the newest member, which has the least to lose by the move. */
     void day(List<Group> groups) {
+        economy.ledger.signAdmissions();
         for (Group group : groups) {
             List<Identity> candidates = economy.ledger.day() == 0 ? group.people : group.people.reversed();
             world.fill(

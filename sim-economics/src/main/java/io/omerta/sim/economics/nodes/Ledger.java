@@ -120,7 +120,7 @@ final class Ledger {
         }
         createdMicros += micros;
         if (micros > 0 || note != null) { // only an admission creates money
-            books.grant(receiver, history().ledger().account(receiver.id).grantMicros() + micros, note);
+            books.grant(receiver, micros, note);
         }
         note(receiver, micros);
     }
@@ -206,6 +206,10 @@ final class Ledger {
     /** @param witnesses how many of those that the member list names are silent, besides the steward */
     void silence(boolean isStewardSilent, int witnesses) {
         stewardship.silence(isStewardSilent, witnesses);
+    }
+
+    void signAdmissions() {
+        books.signAdmissions();
     }
 
     /** False while nobody can sign an admission. */

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * A payment can be lost to a rival here, so members' holdings are read from the shared ledger.
  */
 final class SignedBooks implements Books, Watcher {
+    private record Grant(long totalMicros, @Nullable PolicyNote note) {}
+
     private final Ledger ledger;
     private final SharedWorld world;
     private final SharedLedger shared;
@@ -38,6 +40,9 @@ final class SignedBooks implements Books, Watcher {
 
     /** The accounts whose holdings may have changed. */
     private final Set<PeerId> changed = new LinkedHashSet<>();
+
+    /** What the steward has yet to sign. It signs many admissions in one input, since each input reviews all that are unsealed. */
+    private final Map<Holder, Grant> unsigned = new LinkedHashMap<>();
 
     private long drafts;
     private long candidates;
@@ -66,25 +71,53 @@ final class SignedBooks implements Books, Watcher {
 
     @Override
     public History history() {
+        signAdmissions();
         return shared.history();
     }
 
     // ---- The steward and the witnesses
 
-    /** Only an admission creates money, so whoever is not to be listed is removed again. */
     @Override
-    public void grant(Holder member, long totalMicros, @Nullable PolicyNote note) {
-        shared.admit(member.id, totalMicros, note);
-        listChanged(member);
+    public void grant(Holder member, long micros, @Nullable PolicyNote note) {
+        if (unsigned.get(member) instanceof Grant earlier && earlier.note != null) {
+            signAdmissions(); // each decision of the policy has its own
+        }
+        Grant earlier = unsigned.get(member);
+        long before =
+                earlier == null ? shared.history().ledger().account(member.id).grantMicros() : earlier.totalMicros;
+        if (unsigned.isEmpty()) {
+            ledger.kernel.scheduleControl(ledger.kernel.now(), "the steward signs", this::signAdmissions);
+        }
+        unsigned.put(member, new Grant(before + micros, note));
+        member.holdingMicros += micros;
     }
 
     @Override
     public void listChanged(Holder member) {
-        boolean isListed = history().roll().isListed(member.id);
-        if (ledger.listed().contains(member.id) && !isListed) {
-            shared.admit(member.id, history().ledger().account(member.id).grantMicros(), null);
-        } else if (!ledger.listed().contains(member.id) && isListed) {
-            shared.remove(member.id);
+        if (ledger.listed().contains(member.id)) {
+            grant(member, 0, null);
+        } else if (history().roll().isListed(member.id)) {
+            shared.remove(List.of(member.id));
+        }
+    }
+
+    /** Only an admission creates money, so whoever is not to be listed is removed again. */
+    @Override
+    public void signAdmissions() {
+        if (unsigned.isEmpty()) {
+            return;
+        }
+        Map<Grant, List<PeerId>> batches = new LinkedHashMap<>();
+        unsigned.forEach((member, grant) ->
+                batches.computeIfAbsent(grant, _ -> new ArrayList<>()).add(member.id));
+        List<PeerId> unlisted = unsigned.keySet().stream()
+                .map(Holder::id)
+                .filter(id -> !ledger.listed().contains(id))
+                .toList();
+        unsigned.clear();
+        batches.forEach((grant, members) -> shared.admit(members, grant.totalMicros, grant.note));
+        if (!unlisted.isEmpty()) {
+            shared.remove(unlisted);
         }
     }
 
@@ -124,6 +157,7 @@ final class SignedBooks implements Books, Watcher {
 
     @Override
     public long spendableMicros(Holder payer) {
+        signAdmissions();
         return world.spendableMicros(payer.number);
     }
 
@@ -174,7 +208,7 @@ final class SignedBooks implements Books, Watcher {
             case Fact.Admission admission -> changed.add(admission.member());
             case Fact.Outcome outcome -> touch(outcome.lock());
             case Fact.TopUp topUp ->
-                touch((Fact.Entry) Objects.requireNonNull(history().fact(topUp.lock())));
+                touch((Fact.Entry) Objects.requireNonNull(shared.history().fact(topUp.lock())));
             case Fact.Entry entry -> touch(entry);
             default -> {}
         }
@@ -211,18 +245,23 @@ final class SignedBooks implements Books, Watcher {
 
     /** What is locked is still held. */
     private void readHolding(PeerId account) {
-        long micros = history().ledger().balanceMicros(account);
+        long micros = shared.history().ledger().balanceMicros(account);
         List<Fact.Lock> locks = open.get(account);
         if (locks != null) {
-            locks.removeIf(lock -> history().slots().winner(Slot.outcomeOf(lock)) != null);
+            locks.removeIf(lock -> shared.history().slots().winner(Slot.outcomeOf(lock)) != null);
             micros += locks.stream()
-                    .filter(lock -> history().ledger().counts(lock.id()))
+                    .filter(lock -> shared.history().ledger().counts(lock.id()))
                     .mapToLong(Fact.Lock::amountMicros)
                     .sum();
         }
         Holder holder = holder(account);
         if (holder != null) {
-            holder.holdingMicros = micros;
+            Grant due = unsigned.get(holder);
+            holder.holdingMicros = micros
+                    + (due == null
+                            ? 0
+                            : due.totalMicros
+                                    - shared.history().ledger().account(account).grantMicros());
         }
     }
 

@@ -108,11 +108,12 @@ final class UnsignedBooks implements Books {
 
     /** A founder's balance or a control may need more than the list's grant, which then rises. */
     @Override
-    public void grant(Holder member, long totalMicros, @Nullable PolicyNote note) {
+    public void grant(Holder member, long micros, @Nullable PolicyNote note) {
+        long totalMicros = history.ledger().account(member.id).grantMicros() + micros;
         if (totalMicros > history.members().grantMicros()) {
             follow(history.members().witnesses(), 2 * totalMicros);
         }
-        long micros = totalMicros - history.ledger().account(member.id).grantMicros();
+
         extend(new Fact.Admission(draftId(), STEWARD, head, member.id, totalMicros, false, false, List.of(), note));
         member.holdingMicros += micros;
     }

@@ -66,19 +66,19 @@ public final class SharedLedger {
 
     // ---- The steward
 
-    /** Lists a member, whose grants are then this total. */
-    public void admit(PeerId member, long totalMicros, @Nullable PolicyNote note) {
+    /** Lists members, whose grants are then this total each. */
+    public void admit(List<PeerId> members, long totalMicros, @Nullable PolicyNote note) {
         call(node -> {
             if (note == null) {
-                node.office().admit(List.of(member), totalMicros, nowMillis());
+                node.office().admit(members, totalMicros, nowMillis());
             } else {
-                node.office().admit(List.of(member), totalMicros, note, nowMillis());
+                node.office().admit(members, totalMicros, note, nowMillis());
             }
         });
     }
 
-    public void remove(PeerId member) {
-        call(node -> node.office().remove(List.of(member), false, nowMillis()));
+    public void remove(List<PeerId> members) {
+        call(node -> node.office().remove(members, false, nowMillis()));
     }
 
     /** Does nothing if it is not forced, and the last term still waits. */
