@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(900)
 class DevnetSoakIT {
-    /** Seven are witnesses, and so everybody's neighbours. Four payments cannot connect the six pairs of the others. */
+    /** Seven are witnesses, and so everybody's neighbours. Four payments cannot connect the six pairs of the others, and rentals add none. */
     @Test
     void aSmallSoakKillsTheStewardAndLosesNothing() {
         Transcript transcript = Transcript.ofFiles();
-        String command = "devnet soak --nodes 11 --neighbours 1 --seconds 2 --payments 4 --rentals 0 --kills 1";
+        String command = "devnet soak --nodes 11 --neighbours 1 --seconds 2 --payments 4 --rentals 4 --kills 1";
         int status = Omerta.run(transcript.terminal(), command.split(" "));
         String said = transcript.out() + transcript.err();
         assertEquals(0, status, said);
