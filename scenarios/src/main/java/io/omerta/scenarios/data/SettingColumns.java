@@ -2,6 +2,7 @@ package io.omerta.scenarios.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.omerta.scenarios.model.ResolvedText;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.schema.Quantities;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Settings as columns of a table. One that holds quantities, such as "5 s", has a second column beside it with their numbers,
@@ -64,7 +66,11 @@ public final class SettingColumns {
     }
 
     private static Map<String, String> settings(Variant variant, Set<String> keys) {
-        JsonNode resolved = tree(variant.scenario());
+        JsonNode resolved = tree(keys.stream()
+                .map(key -> key.split("[.\\[]", 2)[0])
+                .distinct()
+                .map(top -> ResolvedText.section(variant.scenario(), top))
+                .collect(Collectors.joining()));
         Map<String, String> settings = new LinkedHashMap<>();
         for (String key : keys) {
             JsonNode value =
@@ -80,8 +86,12 @@ public final class SettingColumns {
 
     /** The resolved scenario. */
     public static JsonNode tree(Scenario scenario) {
+        return tree(scenario.resolvedYaml());
+    }
+
+    private static JsonNode tree(String resolved) {
         try {
-            return YAML.readTree(scenario.resolvedYaml());
+            return YAML.readTree(resolved);
         } catch (IOException impossible) {
             throw new UncheckedIOException("a resolved scenario can be read", impossible);
         }

@@ -14,6 +14,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.InputNotes;
+import io.omerta.sim.schema.KeptLists;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.SchemaNode;
@@ -58,6 +59,8 @@ public final class ScenarioLoader {
     private final boolean pointsOnDemand;
 
     private final LostChanges lost;
+
+    private final KeptLists keptLists = new KeptLists(ScenarioSchema.ABOUT_VARIANTS);
 
     /** Null for a point of a design that is read on demand, which has no report. */
     private @Nullable ChangedValues changedValues;
@@ -264,6 +267,7 @@ public final class ScenarioLoader {
     private SchemaNode.@Nullable Bound<Fields> readTree(YamlNode tree, Problems found) {
         Names names = new Names(found);
         names.share(ScenarioFolder.class, folder);
+        names.share(KeptLists.class, keptLists);
         SchemaNode.Bound<Fields> bound;
         try {
             bound = ScenarioSchema.ROOT.read(

@@ -193,6 +193,9 @@ public final class ScenarioSchema {
             "[]",
             "The scenario with some values changed. If there are any, they are run instead of the scenario itself, with"
                     + " the same seeds.");
+    /** Lists that grow with the variants, and depend on nothing that a variant can change. Each variant would read those of all. */
+    static final List<String> ABOUT_VARIANTS = List.of(VARIANTS.name(), EXPECT.name(), FIGURES.name());
+
     private static final Key<String> AS_VARIANT = Key.optional(
             Variant.ALONE_KEY,
             VARIANT_NAME_TEXT,

@@ -1,25 +1,26 @@
 package io.omerta.scenarios.model;
 
-/** The top-level entries of a scenario's resolved text, in which each begins a line and has its further lines indented. */
+/**
+ * Cuts parts out of a {@linkplain Scenario#resolvedYaml() resolved text}, so that only they need to be parsed. The text of each variant has
+ * the expectations of all, so parsing the whole takes time in the square of the variants.
+ */
 public final class ResolvedText {
     private ResolvedText() {}
 
-    /** The lines of a key; "" if there are none. */
-    public static String entry(String text, String key) {
-        int from = ("\n" + text).indexOf("\n" + key + ":");
-        if (from < 0) {
-            return "";
+    /** A top-level key with its value, as YAML; empty if the scenario lacks it. Only the lines of such keys are not indented. */
+    public static String section(Scenario scenario, String key) {
+        String text = scenario.resolvedYaml();
+        int start = 0;
+        if (!text.startsWith(key + ":")) {
+            start = text.indexOf("\n" + key + ":") + 1;
+            if (start == 0) {
+                return "";
+            }
         }
-        int to = from;
+        int end = start;
         do {
-            to = text.indexOf('\n', to) + 1;
-        } while (to > 0 && (text.startsWith(" ", to) || text.startsWith("- ", to)));
-        return to > 0 ? text.substring(from, to) : text.substring(from);
-    }
-
-    /** The text without them. */
-    public static String without(String text, String key) {
-        String entry = entry(text, key);
-        return ("\n" + text).replace("\n" + entry, "\n").substring(1);
+            end = text.indexOf('\n', end) + 1;
+        } while (end > 0 && end < text.length() && Character.isWhitespace(text.charAt(end)));
+        return text.substring(start, end > 0 ? end : text.length());
     }
 }

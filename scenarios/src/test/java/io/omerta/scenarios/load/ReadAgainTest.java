@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.Runs;
@@ -19,18 +20,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Readings of scenarios share the protocols that they have in common, and only those. */
+/** Readings of scenarios share the protocols and lists that they have in common, and only those. */
 class ReadAgainTest {
-    private static final String SESSIONS =
-            """
+    private static final String SESSIONS = """
             schema_version: 1
             duration: 1 min
             network: {preset: omerta, nodes: 20}
             workload: {type: sessions, until: lock, sessions: 1}
             """;
 
-    private static final String OWN =
-            """
+    private static final String OWN = """
             schema_version: 1
             replications: 1
             duration: 1 min
@@ -38,8 +37,7 @@ class ReadAgainTest {
             workload: {type: protocol, file: wait.omt, calls: ["Waiter.begin()"], sessions: 1}
             """;
 
-    private static final String WAIT =
-            """
+    private static final String WAIT = """
             transaction wait "Waiting" "One waits"
 
             imports patience
@@ -81,6 +79,38 @@ class ReadAgainTest {
 
     private static String trace(Scenario scenario) {
         return Runs.run(scenario).result().manifest().traceSha256();
+    }
+
+    private static Scenario withVariants(String second) {
+        String text = """
+                schema_version: 3
+                network: {preset: omerta, nodes: 4}
+                workload: {type: gossip}
+                expect: [{metric: gossip.coverage, at_least: 0.5}]
+                variants: [{name: first}, {name: second, set: %s}, {name: third, set: {seed: 3}}]
+                """.formatted(second);
+        return ScenarioLoader.loadText("a.yaml", text, Path.of(""), List.of());
+    }
+
+    @Test
+    void anExpectationIsReadOnceForAllVariantsThatDoNotChangeIt() {
+        Scenario scenario = withVariants("{\"expect[0].at_least\": 0.9}");
+        List<Expectation> own = scenario.variants().stream()
+                .map(variant -> variant.scenario().expectations().getFirst())
+                .toList();
+
+        assertSame(scenario.expectations().getFirst(), own.get(0));
+        assertEquals(0.9, own.get(1).atLeast());
+        assertSame(own.get(0), own.get(2));
+    }
+
+    @Test
+    void anExpectationThatAVariantChangesStillNeedsAKnownVariant() {
+        withVariants("{\"expect[0].variant\": third}");
+        Exception refusal =
+                assertThrows(InvalidInputException.class, () -> withVariants("{\"expect[0].variant\": fourth}"));
+
+        assertTrue(refusal.getMessage().contains("unknown variant \"fourth\""), refusal.getMessage());
     }
 
     @Test

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 public record ListSchema<T>(String noun, SchemaNode<T> element, int min, int max) implements SchemaNode<List<T>> {
     @Override
     public @Nullable Bound<List<T>> read(YamlNode node, Reading reading) {
+        KeptLists kept = reading.names().shared(KeptLists.class).orElse(null);
+        return kept == null ? readAll(node, reading) : kept.read(reading.path(), node, () -> readAll(node, reading));
+    }
+
+    private @Nullable Bound<List<T>> readAll(YamlNode node, Reading reading) {
         if (!(node instanceof YamlNode.Sequence sequence)) {
             reading.mismatch(node, this, "");
             return null;

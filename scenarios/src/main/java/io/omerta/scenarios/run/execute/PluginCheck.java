@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run.execute;
 
 import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.ResolvedText;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
@@ -42,7 +43,9 @@ final class PluginCheck {
     }
 
     private static boolean hasPlugins(Scenario scenario) {
-        return ScenarioDraft.of(scenario).length("plugins") > 0;
+        String plugins = ResolvedText.section(scenario, "plugins");
+        return !plugins.isEmpty()
+                && ScenarioDraft.of(plugins, scenario.folder().path()).length("plugins") > 0;
     }
 
     private static List<Verdict> rerun(Scenario scenario, List<ReplicationFindings> findings) {
