@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs commands of this program in processes of their own, which can be ended and may run out of memory alone. */
+/** Runs each command in a process of its own, which can be ended, may run out of memory alone, and then gives its memory back. */
 final class ChildProgram implements ScenarioTools.Program {
     /** As long as an interrupted run may take to write what it has. */
     private static final int PATIENCE_SECONDS = 60;

@@ -157,7 +157,7 @@ public final class McpCommand implements Callable<Integer> {
             List<AgentTool> tools =
                     new ArrayList<>(NodeTools.of(rentals, node.folder().machineSocket(), out, images));
             Stream.of(
-                            new ScenarioTools(new ChildProgram(confinement), out).tools(),
+                            new ScenarioTools(worker, new ChildProgram(confinement), out).tools(),
                             new ChallengeTools(worker, out).tools())
                     .flatMap(List::stream)
                     .map(tool -> tool.readOnly() ? tool : rentals.background().offerText(tool))

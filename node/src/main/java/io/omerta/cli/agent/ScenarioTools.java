@@ -48,14 +48,19 @@ public final class ScenarioTools {
     /** Begins the line in which a run names its report. */
     private static final String REPORT = "report  ";
 
-    private final Program program;
+    private final Program forQuickCommands;
+    private final Program forRuns;
     private final Path results;
     private final Semaphore quickTurns = new Semaphore(AT_ONCE_MAX, true);
     private final Semaphore runTurns = new Semaphore(AT_ONCE_MAX, true);
 
-    /** @param results folder that runs are written to */
-    public ScenarioTools(Program program, Path results) {
-        this.program = program;
+    /**
+     * @param forRuns must tell a run's progress as it comes, and give what an ended run has
+     * @param results folder that runs are written to
+     */
+    public ScenarioTools(Program forQuickCommands, Program forRuns, Path results) {
+        this.forQuickCommands = forQuickCommands;
+        this.forRuns = forRuns;
         this.results = results.toAbsolutePath().normalize();
     }
 
@@ -168,7 +173,8 @@ public final class ScenarioTools {
     }
 
     /** The wait for its turn does not count as its time. */
-    private Output inTurn(Semaphore turns, List<String> words, long seconds, Consumer<String> say)
+    private static Output inTurn(
+            Program program, Semaphore turns, List<String> words, long seconds, Consumer<String> say)
             throws IOException, InterruptedException {
         if (!turns.tryAcquire()) {
             say.accept("waiting for one of " + AT_ONCE_MAX + " other calls to end");
@@ -182,7 +188,7 @@ public final class ScenarioTools {
     }
 
     private String quick(List<String> words, Consumer<String> say) throws IOException, InterruptedException {
-        Output output = inTurn(quickTurns, words, QUICK_SECONDS, say);
+        Output output = inTurn(forQuickCommands, quickTurns, words, QUICK_SECONDS, say);
         if (output.tookTooLong()) {
             throw new ToolException("timed out after " + QUICK_SECONDS
                     + " s; call again when this computer is less busy, or use a smaller scenario");
@@ -198,7 +204,7 @@ public final class ScenarioTools {
         List<String> words = command("run", file, arguments);
         words.add(1, "--out=" + results);
         long minutes = arguments.number("minutes", 10);
-        Output output = inTurn(runTurns, words, minutes * 60, say);
+        Output output = inTurn(forRuns, runTurns, words, minutes * 60, say);
         String late = output.tookTooLong()
                 ? "ended after " + minutes + " min; give it more minutes, or fewer nodes or replications\n"
                 : "";

@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,27 @@ class ChallengeToolsIT {
         assertTrue(call("challenge_list", Map.of()).contains("unpaid-vm"));
     }
 
+    @Test
+    void callsAtOnceGetTheirOwnAnswersAndLeaveOneWorker() throws Exception {
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
+        FutureTask<ScenarioTools.Output> seed =
+                new FutureTask<>(() -> worker.run(List.of("explain", "seed"), 600, line -> {}));
+        new Thread(seed).start();
+        String duration =
+                worker.run(List.of("explain", "duration"), 600, line -> {}).results();
+
+        assertTrue(duration.contains("Virtual time after which"), duration);
+        assertTrue(
+                seed.get().results().contains("Seed of the experiment"),
+                seed.get().results());
+        assertEquals(
+                1,
+                ProcessHandle.current()
+                        .children()
+                        .filter(child -> !others.contains(child))
+                        .count());
+    }
+
     private String call(String name, Map<String, Object> arguments) throws Exception {
         return new ChallengeTools(worker, out)
                 .tools().stream()
@@ -57,8 +80,7 @@ class ChallengeToolsIT {
 
     @Test
     void anOutsideAgentIsToldItsErrorAndThenWins() throws Exception {
-        String plan =
-                """
+        String plan = """
      [{"type": "rent", "at": "0 s", "name": "a", "by": "thief", "to": "node_1", "amount": "3 cr", "grace": true},
       {"type": "withhold", "at": "7 min", "lock": "a"}]""";
 

@@ -52,6 +52,7 @@ class McpCommandTest {
     private static Path folder;
 
     private static McpSyncClient client;
+    private static ProcessHandle serverOfClient;
 
     @BeforeAll
     static void connect() throws IOException {
@@ -63,12 +64,18 @@ class McpCommandTest {
         ServerParameters program = ServerParameters.builder(words.get(0))
                 .args(words.subList(1, words.size()))
                 .build();
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
         client = McpClient.sync(new StdioClientTransport(program, new JacksonMcpJsonMapper(new JsonMapper())))
                 .requestTimeout(PATIENCE)
                 .initializationTimeout(PATIENCE)
                 .progressConsumer(progress -> SAID.add(progress.message()))
                 .build();
         var unused = client.initialize();
+        serverOfClient = ProcessHandle.current()
+                .children()
+                .filter(child -> !others.contains(child))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<String> server() {
@@ -185,7 +192,27 @@ class McpCommandTest {
         CallToolResult wrong = call("scenario_validate", Map.of("text", SmallScenario.GOSSIP + "\nworklod: {}\n"));
         assertTrue(wrong.isError());
         assertTrue(text(wrong).contains("unknown key \"worklod\""), text(wrong));
-        assertTrue(SAID.stream().anyMatch(line -> line.contains("worklod")), "told as it was written");
+        // The client hands progress over on another thread.
+        assertTimeoutPreemptively(PATIENCE, () -> {
+            while (SAID.stream().noneMatch(line -> line.contains("worklod"))) {
+                Thread.sleep(10);
+            }
+        });
+    }
+
+    @Test
+    void callsThatRunNothingStartOneProcessInAll() throws IOException {
+        assertTrue(text(call("scenario_explain", Map.of())).contains("schema_version"));
+        List<ProcessHandle> workers = serverOfClient.children().toList();
+        assertEquals(1, workers.size());
+
+        Path file = SmallScenario.write(folder.resolve("open"), "edited.yaml", SmallScenario.GOSSIP);
+        assertFalse(call("scenario_validate", Map.of("file", file.toString())).isError());
+        Files.writeString(file, SmallScenario.GOSSIP + "\nsead: 1\n");
+        assertTrue(call("scenario_validate", Map.of("file", file.toString())).isError());
+        assertTrue(text(call("challenge_list", Map.of())).contains("unpaid-vm"));
+
+        assertEquals(workers, serverOfClient.children().toList());
     }
 
     @Test

@@ -19,11 +19,14 @@ class ScenarioToolsTest {
         return Tools.action(tools.tools(), name);
     }
 
+    private static ScenarioTools tools(ScenarioTools.Program program) {
+        return new ScenarioTools(program, program, Path.of("out"));
+    }
+
     /** What an agent is told of a run that has said this. */
     private static String told(String results, String notes, boolean tookTooLong) throws Exception {
         ScenarioTools.Output output = new ScenarioTools.Output(0, results, notes, tookTooLong);
-        return action(new ScenarioTools((words, seconds, say) -> output, Path.of("out")), "scenario_run")
-                .run(SMALL, line -> {});
+        return action(tools((words, seconds, say) -> output), "scenario_run").run(SMALL, line -> {});
     }
 
     @Test
@@ -39,15 +42,13 @@ class ScenarioToolsTest {
         Semaphore begun = new Semaphore(0);
         Semaphore told = new Semaphore(0);
         Semaphore ends = new Semaphore(0);
-        ScenarioTools tools = new ScenarioTools(
-                (words, seconds, say) -> {
-                    if (words.get(0).equals("run")) {
-                        begun.release();
-                        ends.acquire();
-                    }
-                    return new ScenarioTools.Output(0, "done", "", false);
-                },
-                Path.of("out"));
+        ScenarioTools tools = tools((words, seconds, say) -> {
+            if (words.get(0).equals("run")) {
+                begun.release();
+                ends.acquire();
+            }
+            return new ScenarioTools.Output(0, "done", "", false);
+        });
         Callable<String> run = () -> action(tools, "scenario_run").run(SMALL, line -> told.release());
         for (int call = 0; call <= ScenarioTools.AT_ONCE_MAX; call++) {
             new Thread(new FutureTask<>(run)).start();
@@ -63,8 +64,7 @@ class ScenarioToolsTest {
 
     @Test
     void aQuickCallThatTimesOutSaysSo() {
-        ScenarioTools tools =
-                new ScenarioTools((words, seconds, say) -> new ScenarioTools.Output(143, "", "", true), Path.of("out"));
+        ScenarioTools tools = tools((words, seconds, say) -> new ScenarioTools.Output(143, "", "", true));
         Exception late = assertThrows(
                 ToolException.class, () -> action(tools, "scenario_validate").run(SMALL, line -> {}));
         assertTrue(late.getMessage().startsWith("timed out after 60 s"));
