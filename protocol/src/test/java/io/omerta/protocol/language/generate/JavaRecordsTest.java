@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.model.RecordModel;
@@ -20,6 +21,7 @@ import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,24 @@ class JavaRecordsTest {
         JavaSource source = JavaRecords.generate(model, "org.example", "unused");
         text = source.text();
         compiled = CompiledSources.of(source);
+    }
+
+    private static long allocatedFor(int structs) {
+        ProtocolModel many = checked(IntStream.range(0, structs)
+                .mapToObj(n -> "struct Item" + n + " (\n    amount uint\n)\n")
+                .collect(Collectors.joining()));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        JavaRecords.generate(many, "org.example", "many");
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void tenTimesTheTypesAllocateAboutTenTimesAsMuch() {
+        long few = allocatedFor(15);
+        long many = allocatedFor(150);
+
+        assertTrue(many < 15 * few, many + " bytes against " + few);
     }
 
     static Stream<TypeDescriptor> types() {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Turns the messages, blocks, structs and enums of a transaction into one Java class with a record or enum for each.
@@ -184,7 +185,7 @@ public final class JavaRecords {
     private static String importLines(String code) {
         String mentioned = code.lines()
                 .filter(line -> !line.strip().startsWith("*") && !line.strip().startsWith("/**"))
-                .reduce("", (text, line) -> text + line + "\n");
+                .collect(Collectors.joining("\n"));
         StringBuilder lines = new StringBuilder();
         IMPORTS.forEach((name, qualified) -> {
             if (Pattern.compile("(?<![.\\w\"])" + name + "\\b")
