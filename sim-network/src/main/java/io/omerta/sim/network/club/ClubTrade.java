@@ -1,5 +1,7 @@
 package io.omerta.sim.network.club;
 
+import static io.omerta.sim.network.world.RentalCommands.METERING;
+
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
@@ -20,12 +22,11 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.world.ProviderMachines;
+import io.omerta.sim.network.world.RentalCommands;
 import io.omerta.sim.network.world.World;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ import java.util.function.Predicate;
 
 /** The owners of a club's nodes: they rent and run VMs. */
 final class ClubTrade {
-    private static final String METERING = "01@2";
+
     private static final long MINUTE_MICROS = Club.RATE_MICROS / Habit.HOUR;
 
     /** Locked beyond the planned use, and the shortest rental. */
@@ -73,12 +74,7 @@ final class ClubTrade {
 
             long nowNanos = club.network.clockNanos(wish.consumer());
             long untilMillis = World.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
-            begin(
-                    wish.consumer(),
-                    wish.provider(),
-                    (length + SPARE_MINUTES) * MINUTE_MICROS,
-                    length,
-                    List.of(new Value.Int(Club.RATE_MICROS), new Value.Timestamp(untilMillis), ValueList.of()));
+            begin(wish.consumer(), wish.provider(), (length + SPARE_MINUTES) * MINUTE_MICROS, length, untilMillis);
         }
     }
 
@@ -111,9 +107,8 @@ final class ClubTrade {
                         .grantMicros();
     }
 
-    private void begin(int consumer, int provider, long micros, int length, List<Value> terms) {
-        ByteString salt = ByteString.of(
-                ByteBuffer.allocate(Long.BYTES).putLong(deals.size()).array());
+    private void begin(int consumer, int provider, long micros, int length, long untilMillis) {
+        ByteString salt = RentalCommands.salt(deals.size());
         Deal deal = new Deal(
                 SessionId.of(club.peer(consumer), salt, club.identities.hasher()),
                 club.minute(),
@@ -124,9 +119,11 @@ final class ClubTrade {
         deal.isListed = club.list(provider).isListed(club.peer(consumer));
         deals.put(deal.session, deal);
         club.member(provider).sales.add(deal);
-        List<Value> arguments = new ArrayList<>(List.of(salt, club.peer(provider), new Value.Int(micros)));
-        arguments.addAll(terms);
-        trigger(consumer, new SessionKey("00@2", deal.session, "Consumer"), "lock", 0, arguments);
+        order(
+                consumer,
+                RentalCommands.lock(
+                        deal.session, salt, club.peer(provider), micros, Club.RATE_MICROS, untilMillis, List.of()),
+                0);
     }
 
     /** Sees the sessions of a node. */
@@ -184,15 +181,11 @@ final class ClubTrade {
             case "01@2 Provider STARTING" -> {
                 deal.isVmRunning = true;
                 deal.begunNanos = club.nowNanos();
-                trigger(
+                order(
                         deal.provider,
-                        key,
-                        "ready",
-                        0,
-                        List.of(
-                                club.member(deal.provider).vm.peerId(),
-                                ByteString.of(new byte[Hash.BYTES]),
-                                new Text("198.51.100.1:51820")));
+                        RentalCommands.ready(
+                                deal.session, club.member(deal.provider).vm.peerId()),
+                        0);
             }
             case "01@2 Provider ENDED" -> {
                 deal.isVmRunning = false;
@@ -203,12 +196,7 @@ final class ClubTrade {
                     deal.hinder("the provider runs no VM");
                 } else if (!deal.isServed) {
                     deal.isServed = true;
-                    trigger(
-                            deal.consumer,
-                            key,
-                            "stop",
-                            deal.length * VirtualTime.MINUTE,
-                            List.of(new Value.EnumMember("DONE")));
+                    order(deal.consumer, RentalCommands.release(deal.session), deal.length * VirtualTime.MINUTE);
                 }
             }
             case "02@3 Provider CLOSED" -> {
@@ -250,12 +238,7 @@ final class ClubTrade {
         for (Deal deal : deals.values()) {
             if (deal.provider == provider && deal.isVmRunning) {
                 deal.isVmRunning = false;
-                trigger(
-                        provider,
-                        new SessionKey(METERING, deal.session, "Provider"),
-                        "stop",
-                        0,
-                        List.of(new Value.EnumMember("MACHINE_DIED")));
+                order(provider, RentalCommands.died(deal.session), 0);
             }
         }
     }
@@ -272,7 +255,7 @@ final class ClubTrade {
         return club.attackers.behaviour(provider, club.nowNanos()) == Behaviour.IDLE_PROVIDER;
     }
 
-    private void trigger(int node, SessionKey key, String name, long delayNanos, List<Value> arguments) {
-        club.nodes.command(node, new SessionCommand.Trigger(key, name, arguments).toInput(), delayNanos);
+    private void order(int node, SessionCommand command, long delayNanos) {
+        club.nodes.command(node, command.toInput(), delayNanos);
     }
 }

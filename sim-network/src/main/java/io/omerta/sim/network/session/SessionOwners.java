@@ -12,13 +12,11 @@ import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.workload.SessionsSpec;
-import java.nio.ByteBuffer;
+import io.omerta.sim.network.world.RentalCommands;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -115,21 +113,20 @@ final class SessionOwners {
 
     /** A consumer begins a session with a provider; gives its id. */
     Hash lock(int consumer, int provider, long amountMicros) {
-        ByteString salt =
-                ByteString.of(ByteBuffer.allocate(Long.BYTES).putLong(++salts).array());
+        ByteString salt = RentalCommands.salt(++salts);
         Hash session = SessionId.of(
                 population.peer(consumer), salt, population.identities().hasher());
-        trigger(
+        command(
                 consumer,
-                new SessionKey("00@2", session, "Consumer"),
-                LOCK,
-                0,
-                salt,
-                population.peer(provider),
-                new Value.Int(amountMicros),
-                new Value.Int(spec.arrivals().hourlyRateMicros()),
-                new Value.Timestamp(lockEndMillis() + suspendedMillis(consumer)),
-                ValueList.of(population.meters()));
+                RentalCommands.lock(
+                        session,
+                        salt,
+                        population.peer(provider),
+                        amountMicros,
+                        spec.arrivals().hourlyRateMicros(),
+                        lockEndMillis() + suspendedMillis(consumer),
+                        population.meters()),
+                0);
         return session;
     }
 
@@ -240,19 +237,16 @@ final class SessionOwners {
     }
 
     private void isUp(int provider, SessionKey key) {
-        trigger(
+        command(
                 provider,
-                key,
-                "ready",
-                0,
-                population.machineOf(provider).peerId(),
-                ByteString.of(new byte[Hash.BYTES]),
-                new Text("198.51.100.1:51820"));
+                RentalCommands.ready(
+                        key.session(), population.machineOf(provider).peerId()),
+                0);
     }
 
     private void endLater(int consumer, SessionKey key) {
         if (ended.add(key.session())) {
-            trigger(consumer, key, "stop", spec.sessionNanos(), new Value.EnumMember("DONE"));
+            command(consumer, RentalCommands.release(key.session()), spec.sessionNanos());
         }
     }
 
