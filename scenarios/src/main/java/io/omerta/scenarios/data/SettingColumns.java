@@ -69,7 +69,7 @@ public final class SettingColumns {
         JsonNode resolved = tree(keys.stream()
                 .map(key -> key.split("[.\\[]", 2)[0])
                 .distinct()
-                .map(top -> ResolvedText.section(variant.scenario(), top))
+                .map(top -> ResolvedText.entry(variant.scenario().resolvedYaml(), top))
                 .collect(Collectors.joining()));
         Map<String, String> settings = new LinkedHashMap<>();
         for (String key : keys) {

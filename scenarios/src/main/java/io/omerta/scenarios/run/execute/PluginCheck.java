@@ -43,7 +43,7 @@ final class PluginCheck {
     }
 
     private static boolean hasPlugins(Scenario scenario) {
-        String plugins = ResolvedText.section(scenario, "plugins");
+        String plugins = ResolvedText.entry(scenario.resolvedYaml(), "plugins");
         return !plugins.isEmpty()
                 && ScenarioDraft.of(plugins, scenario.folder().path()).length("plugins") > 0;
     }
