@@ -59,6 +59,10 @@ public final class Exchange {
     private long questions;
     private boolean hasNews;
     private boolean isHoldingBack;
+
+    /** Whether a batch was released, and waits for {@link #BATCH_MILLIS}. What comes meanwhile leaves with it. */
+    private boolean isBatchDue;
+
     private boolean isLacking;
     private long actedMillis = Long.MIN_VALUE;
     private long batchMillis = Long.MIN_VALUE;
@@ -348,6 +352,7 @@ public final class Exchange {
             batching.release(nowMillis);
             hasNews |= isHoldingBack;
             isHoldingBack = false;
+            isBatchDue = hasNews;
         }
         // The second condition holds when the clock was set back.
         if (hasNews && (nowMillis >= batchMillis || nowMillis < batchMillis - BATCH_MILLIS)) {
@@ -357,6 +362,7 @@ public final class Exchange {
                     push(link, nowMillis);
                 }
             }
+            isBatchDue = false;
         }
         long next = Math.min(hasNews ? batchMillis : NEVER, Math.min(announceMillis, safetyNetMillis));
         next = Math.min(next, batching.releaseMillis(tree.isRoot()));
@@ -398,7 +404,7 @@ public final class Exchange {
         List<Hash> announced = link.owesAnnouncement ? announcement(link, recent.end(), nowMillis) : List.of();
         link.owesAnnouncement = false;
         boolean hasMoved = !tree.place().equals(link.toldPlace) || tree.isParent(link.peer) != link.toldIsParent;
-        boolean waits = link.isChild && nowMillis >= link.graftedUntilMillis && batching.holdsBack();
+        boolean waits = link.isChild && nowMillis >= link.graftedUntilMillis && !isBatchDue && batching.holdsBack();
         if ((link.outbox.isEmpty() || waits) && announced.isEmpty() && !hasMoved) {
             isHoldingBack |= waits;
             return;

@@ -130,6 +130,24 @@ class BatchingTest {
         assertTrue(club.members.stream().noneMatch(each -> each.lists(member.id)));
     }
 
+    /** Each node on their way up pushes every 100 ms, and has another payment by the time that its next push may leave. */
+    @Test
+    void aStreamOfPaymentsHoldsBackNoBatchThatIsDue() {
+        Club club = network(true, 1);
+        Identity member = Clubs.funded(club, true);
+        PeerId absent = club.identity().id;
+        beBusy(club);
+        for (int i = 0; i < 50; i++) {
+            club.at(club.now() + 20L * i, () -> club.get(10).run(node -> node.pay(absent, 1, club.now())));
+        }
+        club.run(300);
+        club.get(0).remove(member.id, true);
+        club.run(AT_ONCE_MILLIS);
+
+        assertEquals(
+                0, club.members.stream().filter(each -> each.lists(member.id)).count());
+    }
+
     private static long millisToFirm(boolean isLarge) {
         Club club = network(isLarge, 4);
         beBusy(club);
