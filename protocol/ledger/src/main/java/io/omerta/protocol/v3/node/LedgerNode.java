@@ -347,8 +347,8 @@ public final class LedgerNode {
 
     // ---- Between the parts
 
-    private void expectLock() {
-        if (spreading.expectLock()) {
+    private void expectLock(long nowMillis) {
+        if (spreading.expectLock(nowMillis)) {
             wakeMillis = 0;
         }
     }

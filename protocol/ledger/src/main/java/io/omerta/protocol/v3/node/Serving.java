@@ -8,10 +8,10 @@ import java.util.function.LongConsumer;
 /** What a provider's sessions ask of the ledger. Calls that pass a time are inputs of the {@link LedgerNode}. */
 public final class Serving {
     private final Provider provider;
-    private final Runnable expectLock;
+    private final LongConsumer expectLock;
     private final LongConsumer wake;
 
-    Serving(Provider provider, Runnable expectLock, LongConsumer wake) {
+    Serving(Provider provider, LongConsumer expectLock, LongConsumer wake) {
         this.provider = provider;
         this.expectLock = expectLock;
         this.wake = wake;
@@ -26,8 +26,11 @@ public final class Serving {
 
     /** What {@link #serve} would say to a lock that is not signed yet. It charges nothing. */
     public Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
-        expectLock.run();
-        return provider.wouldServe(draft, totalMicros, nowMillis);
+        Service service = provider.wouldServe(draft, totalMicros, nowMillis);
+        if (!(service instanceof Service.Refuse)) {
+            expectLock.accept(nowMillis);
+        }
+        return service;
     }
 
     /** How much time a consumer is asked to pay ahead. */

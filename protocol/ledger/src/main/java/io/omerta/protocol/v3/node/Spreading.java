@@ -31,6 +31,9 @@ import io.omerta.protocol.wire.PeerId;
  * started knows it.
  */
 final class Spreading {
+    /** The least time between two meetings for offers, since a request costs its sender nothing. A lock brings its own meeting. */
+    private static final long OFFER_PAUSE_MILLIS = Millis.SECOND;
+
     private final PeerId self;
     private final long batchMembers;
     private final History history;
@@ -41,6 +44,7 @@ final class Spreading {
     private Urgency urgency = Urgency.ROUTINE;
 
     private boolean owesWitnesses;
+    private long offerMillis;
 
     Spreading(PeerId self, RuleSet rules, History history, Exchange exchange, Links links) {
         this.self = self;
@@ -74,8 +78,12 @@ final class Spreading {
     }
 
     /** The node makes an offer. Returns whether it has something to do about that. */
-    boolean expectLock() {
-        owesWitnesses |= exchange.batches();
+    boolean expectLock(long nowMillis) {
+        // The clock may have been set back.
+        if (exchange.batches() && Math.abs(nowMillis - offerMillis) >= OFFER_PAUSE_MILLIS) {
+            offerMillis = nowMillis;
+            owesWitnesses = true;
+        }
         return owesWitnesses;
     }
 

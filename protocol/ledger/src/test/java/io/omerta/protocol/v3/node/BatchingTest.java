@@ -216,6 +216,24 @@ class BatchingTest {
         assertTrue(victim.holds(lock.id()));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void requestsForOffersDoNotFloodTheWitnesses(boolean hasMoney) {
+        Club club = network(true, 4);
+        Identity asker = hasMoney ? Clubs.funded(club, true) : club.identity();
+        Member provider = club.get(10);
+        Statement draft = asker.lock(null, provider.id, 1_000, club.now());
+        club.run(2 * Millis.DAY);
+        club.resetMessages();
+        for (int i = 0; i < 100; i++) {
+            provider.call(node -> node.serving().wouldServe(draft.lock(), 1, club.now()));
+            club.run(100);
+        }
+
+        // In each of ten seconds, a question and an answer for each witness.
+        assertEquals(hasMoney ? 10 * 2 * 4 : 0, club.messages());
+    }
+
     @Test
     void rivalsMeetInTheTreeWhenNoWitnessCanBeReached() {
         Club club = network(true, 1);
