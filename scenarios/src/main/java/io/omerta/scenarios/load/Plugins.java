@@ -100,6 +100,13 @@ final class Plugins {
         return extensions;
     }
 
+    /** A class that has failed to initialise tells why only once, so the next reading needs new ones. */
+    static void forget(Extensions unusable) {
+        synchronized (KNOWN) {
+            KNOWN.values().remove(unusable);
+        }
+    }
+
     /** Adds a warning to all notes for each plug-in that none of their texts uses. */
     static void warnOfUnused(List<String> plugins, List<InputNotes> notes) {
         Set<Integer> used = new HashSet<>();

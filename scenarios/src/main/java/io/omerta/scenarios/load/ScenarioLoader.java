@@ -274,6 +274,7 @@ public final class ScenarioLoader {
                     tree, new Reading("scenario", "", new FilesBeside(folder, inputs), extensions, found, names));
 
         } catch (Extensions.Unusable e) {
+            Plugins.forget(extensions);
             found.add(pluginsOf(tree), String.valueOf(e.getMessage()), "");
             return null;
         }

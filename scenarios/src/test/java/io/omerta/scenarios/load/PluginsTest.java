@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plug-ins are compiled here, so that they are no part of what the other tests see. */
 class PluginsTest {
     private static final String POINT = "io.omerta.sim.network.workload.WorkloadKinds";
-    private static final String SCENARIO =
-            """
+    private static final String SCENARIO = """
             schema_version: 1
             plugins: [%s]
             duration: 10 s
@@ -54,6 +53,35 @@ class PluginsTest {
         assertTrue(Schema.explain(
                         "workload.my-pings.size", List.of(folder.resolve("one").toString()))
                 .contains("Size of a thing."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Broken.KINDS, ''", "java.util.List.of(), Broken.KINDS.size();"})
+    void aClassThatCannotBeInitialisedTellsWhyAtEachReading(String kinds, String atStart) throws IOException {
+        Files.writeString(folder.resolve("Own.java"), """
+                import io.omerta.sim.network.workload.*;
+                import io.omerta.sim.schema.UnionSchema.Kind;
+                import java.util.List;
+
+                public final class Own implements WorkloadKinds {
+                    static { %s }
+
+                    public List<Kind<? extends WorkloadSpec>> kinds() { return %s; }
+
+                    static final class Broken {
+                        static final List<Kind<? extends WorkloadSpec>> KINDS = List.of();
+                        static final long SIZE = Long.parseLong("three");
+                    }
+                }
+                """.formatted(atStart, kinds));
+
+        String first = assertThrows(InvalidInputException.class, () -> load("Own.java", "ping"))
+                .getMessage();
+        String second = assertThrows(InvalidInputException.class, () -> load("Own.java", "ping"))
+                .getMessage();
+
+        assertTrue(first.contains("For input string: \"three\""), first);
+        assertEquals(first, second);
     }
 
     @Test
@@ -276,9 +304,7 @@ class PluginsTest {
 
     @Test
     void aControlDoesNotExcuseAModelThatCannotBeRepeated() throws IOException {
-        String said = saidOfBeats(
-                "network.nodes() == 3 ? System.nanoTime() % 1000000 : 0",
-                """
+        String said = saidOfBeats("network.nodes() == 3 ? System.nanoTime() % 1000000 : 0", """
                 variants: [{name: defended}, {name: open, set: {network.nodes: 3}}]
                 attack:
                   id: A1
@@ -324,8 +350,7 @@ class PluginsTest {
                                 return List.of();
                             }
                         }
-                        """
-                                .replace("GAP", gap));
+                        """.replace("GAP", gap));
         Path file = Files.writeString(
                 folder.resolve("wrong.yaml"), text("Wrong.java", "wrong") + "replications: 2\n" + more);
         try {
@@ -364,10 +389,7 @@ class PluginsTest {
                         return List.of(UnionSchema.Kind.of("KIND", "A plug-in.", List.of(SIZE), fields -> VALUE));
                     }
                 }
-                """
-                .replace("NAME", name)
-                .replace("KIND", kind)
-                .replace("VALUE", value);
+                """.replace("NAME", name).replace("KIND", kind).replace("VALUE", value);
     }
 
     /** Compiles a class into a folder of its own, and registers it. */

@@ -127,7 +127,7 @@ public final class Extensions {
             ServiceLoader.load(point, classes).forEach(instances::add);
         } catch (ServiceConfigurationError | LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new Unusable("an extension cannot be loaded: " + e.getMessage() + " (" + cause + ")", e);
+            throw new Unusable("an extension cannot be loaded: " + e.getMessage() + " (" + reason(cause) + ")", e);
         }
         String home = origin(point);
         String siblings = point.getPackageName().replaceFirst("[^.]*$", "");
@@ -140,12 +140,15 @@ public final class Extensions {
 
     private static Unusable unusable(Class<?> type, Throwable cause) {
         boolean otherVersion = cause instanceof LinkageError && !(cause instanceof ExceptionInInitializerError);
-        Throwable said =
-                cause instanceof ExceptionInInitializerError && cause.getCause() != null ? cause.getCause() : cause;
         return new Unusable(
-                "the extension " + described(type) + " cannot be used: " + said
+                "the extension " + described(type) + " cannot be used: " + reason(cause)
                         + (otherVersion ? "; it was built for another version of Omerta: rebuild it" : ""),
                 cause);
+    }
+
+    private static Throwable reason(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof ExceptionInInitializerError && cause != null ? cause : failure;
     }
 
     private static String origin(Class<?> type) {
