@@ -45,6 +45,19 @@ final class Agreement {
         return Optional.empty();
     }
 
+    /** The first node that is no neighbour of some witness yet. */
+    Optional<String> missingLink() {
+        for (int witness : witnesses()) {
+            List<Integer> neighbours = nodes.neighbours(witness);
+            for (int node = 0; node < nodes.ids().size(); node++) {
+                if (node != witness && !neighbours.contains(node)) {
+                    return Optional.of(Devnet.name(node) + " is not connected to the witness " + Devnet.name(witness));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** The steward first. */
     List<Integer> witnesses() {
         return view(0).witnesses().stream().map(nodes.ids()::indexOf).sorted().toList();

@@ -12,10 +12,13 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One soak: the nodes start, take the load and the kills, settle and stop. Then the disk of each is checked. */
 public final class Soak {
@@ -73,11 +76,13 @@ public final class Soak {
                     tell(node + " nodes have started");
                 }
             });
-            settle("all have started");
+            // A load that began sooner would meet hundreds of handshakes, and nodes whose only neighbour is the first
+            // victim.
+            settle("all have started", () -> agreement.missing().or(agreement::missingLink));
             witnesses = agreement.witnesses();
             hasBegun = true;
             load(new SoakPlan(settings, witnesses));
-            settle("the load is over");
+            settle("the load is over", agreement::missing);
             isSettled = true;
         } catch (StepFailedException e) {
             findings.doubt(String.valueOf(e.getMessage()));
@@ -87,12 +92,18 @@ public final class Soak {
         requireUninterrupted(); // an interruption makes steps fail, for which no node is to blame
         int histories = hasBegun ? settings.nodes() : 0;
         tell("the nodes have stopped; checking " + histories + " histories");
-        SoakJudge judge = judge();
-        for (int node = 0; node < histories; node++) {
-            requireUninterrupted();
-            judge.check(node, Books.read(nodes.folder(node)), isSettled);
-        }
+        checkHistories(histories, isSettled);
         return result(histories);
+    }
+
+    private void checkHistories(int histories, boolean isSettled) throws InterruptedException {
+        SoakJudge judge = judge();
+        Thread caller = Thread.currentThread();
+        IntStream.range(0, histories)
+                .parallel()
+                .filter(node -> !caller.isInterrupted())
+                .forEach(node -> judge.check(node, Books.read(nodes.folder(node)), isSettled));
+        requireUninterrupted();
     }
 
     private static void requireUninterrupted() throws InterruptedException {
@@ -101,11 +112,12 @@ public final class Soak {
         }
     }
 
-    private void settle(String when) throws InterruptedException, StepFailedException {
+    private void settle(String when, Supplier<Optional<String>> missing)
+            throws InterruptedException, StepFailedException {
         tell(when + "; waiting for one firm ledger");
-        if (!patience(Duration.ofSeconds(1)).suffices(() -> agreement.missing().isEmpty())) {
+        if (!patience(Duration.ofSeconds(1)).suffices(() -> missing.get().isEmpty())) {
             throw new StepFailedException("the nodes have not settled in " + settings.patienceSeconds() + " s after "
-                    + when + agreement.missing().map(why -> ": " + why).orElse(""));
+                    + when + missing.get().map(why -> ": " + why).orElse(""));
         }
         lookAtLinks();
     }
@@ -113,7 +125,7 @@ public final class Soak {
     private void load(SoakPlan plan) throws IOException, InterruptedException, StepFailedException {
         tell("the load begins, for " + settings.seconds() + " s, with " + witnesses.size() + " witnesses");
         long loadNanos = System.nanoTime();
-        Pace pace = new Pace(nodes::areCalm, patience(Duration.ofMillis(100)));
+        Pace pace = new Pace(nodes::areCalm, patience(Duration.ofMillis(25)));
         tasks.beside(() -> {
             for (Order order : plan.orders) {
                 pace.advanceTo(order.atMillis());

@@ -19,6 +19,8 @@ class DevnetSoakIT {
         String said = transcript.out() + transcript.err();
         assertEquals(0, status, said);
         assertTrue(said.contains("kill 1: node-0") && said.contains("payments: 20 of 20 acknowledged"), said);
+        // The witnesses' 21 pairs, and their 28 with the others, were connected before the load.
+        assertTrue(said.matches("(?s).*; [1-6] of 55 pairs were never seen as neighbours.*"), said);
         assertTrue(said.contains("held: nothing is lost or doubled in 11 histories"), said);
     }
 }
