@@ -93,9 +93,7 @@ class FullNodeEconomyIT {
         assertTrue(value(real, "full.sessions") > 20);
         assertEquals(0, value(real, "full.contested"));
         for (int member = 0; member < 12; member++) {
-            // Receipts are in whole seconds, so a real session may cost one less. A member has about ten, at 1 cr an
-            // hour.
-            assertEquals(credits(modelled, member), credits(real, member), 10.0 / 3_600);
+            assertEquals(credits(modelled, member), credits(real, member), 0.001);
         }
     }
 
@@ -150,7 +148,8 @@ class FullNodeEconomyIT {
     void aTwoHeadedConsumerRobsTheSideWithoutWitnessesWithinItsTrust() {
 
         ReplicationFindings robbed = once(TRIO, PARTITION, TWO_JOBS, CHEAT);
-        ReplicationFindings guarded = once(TRIO, PARTITION, TWO_JOBS, CHEAT, "economy.member_trust=10 min");
+        ReplicationFindings guarded =
+                once(TRIO, PARTITION, TWO_JOBS, CHEAT, "rules={member_trust: 10 min, allowance_min: 10 min}");
 
         assertEquals(1, value(robbed, "full.contested"));
         assertEquals(60, value(robbed, "full.lost"), 0.5);
@@ -158,7 +157,8 @@ class FullNodeEconomyIT {
         assertLinesMatch(
                 List.of("island-1 lost [0-9.]+ cr to buyer-1 on day 1"),
                 robbed.highlights().losses());
-        assertTrue(value(guarded, "full.lost") < 60 && value(guarded, "full.lost") > 0);
+        // Its trust in a member, 1 % of its 25 hours online, its trust in an anchor, and up to a minute more.
+        assertEquals(10 + 15 + 20 + 0.5, value(guarded, "full.lost"), 0.5);
         assertEquals(robbed.trace(), once(TRIO, PARTITION, TWO_JOBS, CHEAT).trace());
     }
 

@@ -74,11 +74,11 @@ final class StewardCommands {
                 .ledger()
                 .read(own -> own.node().history().offices().passedOver())
                 .stream()
-                .filter(peers::contains)
+                .filter(peer -> peers.contains(peer) || dropped.contains(peer))
                 .toList();
         if (!successors.isEmpty()) {
-            return answer.put(
-                    "next",
+            answer.put(
+                    "handover",
                     "your handover to " + members.names(successors)
                             + " undoes this if its missing sign-offs still arrive. To prevent that, the members appoint another steward with \"omerta node rekey\", who expels again");
         }

@@ -62,9 +62,9 @@ final class Issuance implements Issuer {
     /** Signs a decision of the monetary policy. Each member gets what it lacks of this grant. */
     void grant(List<Identity> members, long micros, PolicyNote note) {
         grantMicros = micros;
+        io.omerta.protocol.v3.ledger.Ledger before = ledger.history().ledger();
         for (Identity member : members) {
-            long lacking = Math.max(
-                    0, micros - ledger.history().ledger().account(member.id).grantMicros());
+            long lacking = Math.max(0, micros - before.account(member.id).grantMicros());
             ledger.create(member, lacking, note);
             issued(member, lacking);
         }

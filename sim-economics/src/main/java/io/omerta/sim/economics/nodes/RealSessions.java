@@ -64,7 +64,7 @@ final class RealSessions {
         long missingSeconds = session.servedSeconds - servedSeconds(lease);
         if (!session.isComplete()) {
             world.leases().breakOff(lease);
-        } else if (missingSeconds <= SLACK_SECONDS) {
+        } else if (missingSeconds <= 0) {
             world.leases().release(lease);
         } else {
             return missingSeconds;
