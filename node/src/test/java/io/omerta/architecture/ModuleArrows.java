@@ -31,7 +31,10 @@ record ModuleArrows(String root) {
             new Module("sim-core", "sim", List.of()),
             new Module("sim-network", "sim.network", List.of("sim", "protocol")),
             new Module("sim-agents", "sim.agents", List.of("protocol", "sim", "sim.network", "http.rules")),
-            new Module("sim-economics", "sim.economics", List.of("protocol", "sim", "sim.network", "sim.agents")),
+            new Module(
+                    "sim-economics",
+                    "sim.economics",
+                    List.of("protocol", "sim", "sim.network.shared", "sim.network.fault", "sim.agents")),
             new Module("reports", "reports", List.of("sim.record", "sim.schema")),
             new Module(
                     "scenarios",
