@@ -32,9 +32,13 @@ class HistoryHeapTest {
 
         assertTrue(shortage.contains("about 599,042 present and former members"), shortage);
         assertEquals(Optional.empty(), HeapEstimate.shortage(years(file), 1L << 28));
+        String staying = large.replace("year: 1", "year: 0");
+        assertTrue(HeapEstimate.shortage(years(file, "variants=[]", staying), 1L << 28)
+                .isPresent());
         assertEquals(
                 Optional.empty(),
-                HeapEstimate.shortage(years(file, "variants=[]", large.replace("year: 1", "year: 0")), 1L << 28));
+                HeapEstimate.shortage(
+                        years(file, "variants=[]", staying.replace("per_day: 0.1", "per_day: 0")), 1L << 28));
     }
 
     private static Scenario years(String file, String... settings) {
