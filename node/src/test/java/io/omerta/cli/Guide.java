@@ -28,8 +28,9 @@ final class Guide {
         this.folder = folder;
     }
 
+    /** @param page a file of the manual, or one section of it as {@code file.md#anchor} */
     void follow(String page) throws IOException {
-        String text = Files.readString(Project.ROOT.resolve("docs").resolve(page));
+        String text = Manual.read(page);
         Matcher savedAs = SAVED_AS.matcher(text);
         Path scenario = folder.resolve(savedAs.find() ? savedAs.group(1) : "unnamed.yaml");
         Matcher block = BLOCK.matcher(text);

@@ -12,7 +12,7 @@ class GuidesTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"first-simulation.md", "ci.md", "mutation-testing.md", "own-faults.md"})
+    @ValueSource(strings = {"first-simulation.md", "ci.md", "java.md#your-own-fault"})
     void commandsPrintWhatTheGuideShows(String page) throws IOException {
         new Guide(folder).follow(page);
     }

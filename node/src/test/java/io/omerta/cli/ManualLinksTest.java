@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,9 +80,7 @@ class ManualLinksTest {
         return prose(page)
                 .lines()
                 .filter(line -> line.startsWith("#"))
-                .map(heading -> heading.replaceAll("^#+ +|[^\\p{L}\\d _-]", "")
-                        .replace(' ', '-')
-                        .toLowerCase(Locale.ROOT))
+                .map(Manual::anchor)
                 .toList();
     }
 
