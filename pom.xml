@@ -62,7 +62,7 @@
 
   <properties>
     <!-- Omerta's version. node/package/set-version.sh changes it. -->
-    <revision>0.5.0</revision>
+    <revision>0.6.0</revision>
     <!-- Most tests are over before the second compiler is of any use. Modules that simulate for minutes have it, late and brief. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.both-compilers>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000</tests.both-compilers>

@@ -12,7 +12,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>0.5.0</version></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>0.6.0</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>
   </dependencies>
 

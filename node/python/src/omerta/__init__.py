@@ -13,7 +13,7 @@ from omerta._streams import Output
 from omerta._traffic import Destination, Traffic
 from omerta._vm import VM, CommandError, Process, Result
 
-__version__ = "0.5.0"
+__version__ = "0.6.0"
 
 __all__ = [
     "VM",
