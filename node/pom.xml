@@ -221,7 +221,7 @@
                       <fileset dir="${project.build.directory}/notices"/>
                       <!-- The manual links to the built-in protocols, presets and data. -->
                       <fileset dir="${root}" includes="protocol/src/main/resources/**,scenarios/src/main/resources/**" excludes="**/*.properties"/>
-                      <fileset dir="${root}" includes="LICENSE,README.md,CHANGELOG.md,SECURITY.md,omerta,scenarios/**,docs/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
+                      <fileset dir="${root}" includes="LICENSE,README.md,CHANGELOG.md,SECURITY.md,CONTRIBUTING.md,.ci/README.md,omerta,scenarios/**,docs/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
                                excludes="scenarios/src/**,**/target/**,**/__pycache__/**,**/.*_cache/**,node/examples/*/out/**,node/examples/etcd-raft/etcd-raft,scenarios/pom.xml"/>
                     </copy>
                     <!-- RocksDB has native code for 15 platforms. Those of Linux and macOS on amd64 and arm64 are a third of it. -->
@@ -242,7 +242,7 @@
                     <copy todir="${staged}/sources" flatten="true">
                       <fileset dir="${root}" includes="node/target/omerta-sources.jar,*/target/*-${project.version}-sources.jar,*/*/target/*-${project.version}-sources.jar"/>
                     </copy>
-                    <!-- Of the offered API alone: docs/java-api.md. -->
+                    <!-- Of the offered API alone: docs/java.md. -->
                     <javadoc destdir="${staged}/javadoc" classpathref="maven.compile.classpath" encoding="UTF-8" failonerror="true"
                              useexternalfile="true" doctitle="Omerta Java API" windowtitle="Omerta Java API">
                       <arg line="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1"/>

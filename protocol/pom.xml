@@ -45,7 +45,7 @@
 
   <profiles>
     <profile>
-      <!-- Mutants of protocol/ledger, see docs/testing.md. They run here because the transactions' tests are its callers. -->
+      <!-- Mutants of protocol/ledger, see CONTRIBUTING.md. They run here because the transactions' tests are its callers. -->
       <id>mutants</id>
       <properties>
         <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.v3.ledger.*,io.omerta.protocol.v3.node.*</mutants.classes>
