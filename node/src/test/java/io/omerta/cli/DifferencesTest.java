@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the docs say differs between simulator, live nodes and explorer is what differs, and all that does. */
 class DifferencesTest {
-    private static final Path PAGE = Path.of("../docs", "devnet.md");
+    private static final Path PAGE = Path.of("../docs", "first-network.md");
     private static final Path SCENARIO = Path.of("..", "scenarios", "protocol", "on-live-nodes.yaml");
 
     private static final NetworkTerms TERMS = NetworkTerms.created(

@@ -77,8 +77,8 @@ class PackageContentsIT {
     @Test
     void theSiteSearchesAndDrawsDiagramsFromTheDisk(@TempDir Path profile) throws Exception {
         assertTrue(shown("search.html?q=how+do+I+restore+backups", profile)
-                .contains("<ol id=\"search-results\"><li><a href=\"docs/backup.html"));
-        assertTrue(shown("docs/vm-networking.html", profile).contains("<div class=\"mermaid\">"));
+                .contains("<ol id=\"search-results\"><li><a href=\"docs/operations.html"));
+        assertTrue(shown("docs/renting.html", profile).contains("<div class=\"mermaid\">"));
     }
 
     /** A page of the site, after its scripts have run. */

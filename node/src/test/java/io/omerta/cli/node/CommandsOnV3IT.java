@@ -282,7 +282,7 @@ class CommandsOnV3IT {
     }
 
     private void readMetricsAndThePage() throws IOException {
-        Set<String> missing = metricsIn(Files.readString(Path.of("../docs", "monitoring.md")));
+        Set<String> missing = metricsIn(Files.readString(Path.of("../docs", "operations.md")));
         String metrics = get("metrics");
         assertTrue(missing.containsAll(metricsIn(metrics)), metrics);
         missing.removeAll(metricsIn(metrics));

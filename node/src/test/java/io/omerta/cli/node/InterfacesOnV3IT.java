@@ -307,7 +307,7 @@ class InterfacesOnV3IT {
             route("bob", "pool_scale", Map.of("id", line.at("/pool/id").asText(), "size", 0));
         }
 
-        assertAllCalled(Files.readAllLines(Path.of("../docs", "local-api.md")).stream()
+        assertAllCalled(Files.readAllLines(Path.of("../docs", "clients.md")).stream()
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(line -> Pattern.compile("`(\\w+)`")
                         .matcher(line.split("\\|", 3)[1])

@@ -137,23 +137,25 @@ class NodeConfigTest {
     void theManualListsEveryKey() throws IOException {
         Path page = Path.of("../docs", "configuration.md");
         String rows = ConfigKey.all().stream()
-                .map(key -> "| "
-                        + String.join(
-                                " | ",
-                                "`" + key.path() + "`",
-                                key.kind(),
-                                key.initial().isEmpty() ? "empty" : key.initial(),
-                                key.reloadable() ? "yes" : "no",
-                                key.prose())
-                        + " |\n")
+                .map(key -> "| `" + key.path() + "` | " + (key.initial().isEmpty() ? "empty" : key.initial())
+                        + (key.reloadable() ? "" : " (restart)") + " |\n")
                 .collect(Collectors.joining());
-        String table = "| key | value | default | reloadable | meaning |\n|---|---|---|---|---|\n" + rows;
-        String expected = Files.readString(page)
-                .replaceFirst("(?s)(?<=## Keys\n\n).*?(?=\n## )", Matcher.quoteReplacement(table));
+        String table = "| key | default |\n|---|---|\n" + rows;
+        String expected =
+                Files.readString(page).replaceFirst("(?s)\\| key \\|.*?(?=\n## )", Matcher.quoteReplacement(table));
         if (Boolean.getBoolean("omerta.update")) {
             Files.writeString(page, expected);
         }
         assertTrue(Files.readString(page).contains(table), "run this test with -Domerta.update=true");
+    }
+
+    /** The manual leaves this to the file. */
+    @Test
+    void theTemplateGivesTheMeaningAndTheValuesOfEveryKey() {
+        String template = NodeConfig.template();
+        for (ConfigKey<?> key : ConfigKey.all()) {
+            assertTrue(template.contains("## " + key.prose() + " (" + key.kind()), key.path());
+        }
     }
 
     @Test

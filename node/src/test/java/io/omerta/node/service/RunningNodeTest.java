@@ -356,7 +356,7 @@ class RunningNodeTest {
                             Files.getPosixFilePermissions(folder.machineSocket().getParent())));
             assertEquals("200 ok\n", get(port, "healthz"));
             assertEquals("503 no peer is connected\n", get(port, "readyz"));
-            Set<String> documented = metricsIn(Files.readString(Path.of("../docs", "monitoring.md")));
+            Set<String> documented = metricsIn(Files.readString(Path.of("../docs", "operations.md")));
             Set<String> served = metricsIn(get(port, "metrics"));
             assertTrue(served.contains("omerta_peers_connected"), served.toString());
             assertTrue(documented.containsAll(served), served + " are served, " + documented + " documented");

@@ -168,7 +168,7 @@ class TwoFriendsIT {
         spaces.start('a', Miniupnpd.command(folder, "wan", "lan"));
         run("router", "until ss -lun | grep -q :5351; do sleep 0.1; done; true");
         assertEquals(5, follow("first-network.md", 0, 1));
-        assertEquals(4, follow("machines.md", 0, Integer.MAX_VALUE));
+        assertEquals(4, follow("renting.md", 0, Integer.MAX_VALUE));
 
         run("bob", "omerta machine request");
         assertEquals(
