@@ -59,6 +59,6 @@ class MeshExampleIT {
         assertEquals(0, example.exitValue(), Files.readString(errors));
         String printed = Files.readString(output);
         assertEquals(5, printed.lines().count(), printed);
-        assertTrue(Files.readString(node.resolve("../docs/mesh.md")).contains(printed), printed);
+        assertTrue(Files.readString(node.resolve("../docs/wire.md")).contains(printed), printed);
     }
 }

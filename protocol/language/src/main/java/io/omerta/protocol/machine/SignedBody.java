@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 
 /**
  * The payload of a signed message: what is signed is the payload without its last field, the signature, under its own
- * name ({@code docs/semantics.md}, section 3).
+ * name ({@code docs/language.md}, section 3).
  */
 @API(status = API.Status.STABLE)
 public final class SignedBody {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes steps of machines: {@code docs/semantics.md}, section 4, whose numbers the comments give. Whoever takes many keeps
+ * Takes steps of machines: {@code docs/language.md}, section 4, whose numbers the comments give. Whoever takes many keeps
  * one, which then needs no memory of its own. Not for use by several threads.
  */
 @SuppressWarnings("NullAway.Init") // a step sets all that it reads

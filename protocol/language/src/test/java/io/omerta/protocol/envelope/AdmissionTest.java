@@ -165,7 +165,7 @@ class AdmissionTest {
         assertInstanceOf(Admission.Verdict.Admitted.class, other.admit(seller, SESSION, new ReplayWindow(), bytes));
     }
 
-    /** Put together by hand from {@code docs/semantics.md}, 4.10. */
+    /** Put together by hand from {@code docs/language.md}, 4.10. */
     @Test
     void anEnvelopeHasTheBytesThatTheSpecificationSays() {
         Hasher real = new Sha256Hasher();

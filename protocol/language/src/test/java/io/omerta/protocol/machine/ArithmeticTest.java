@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The table of arithmetic in section 1 of the semantics. */
+/** The table of arithmetic in section 1 of {@code docs/language.md}. */
 class ArithmeticTest {
     private static final long MAX = Long.MAX_VALUE;
     private static final long MIN = Long.MIN_VALUE;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an actor does in a state by itself, as semantics.md 4.1 and 4.2 define it: the first automatic transition whose
+ * What an actor does in a state by itself, as language.md 4.1 and 4.2 define it: the first automatic transition whose
  * guard holds is taken; one without a guard is always taken, and if there is none, then the first else.
  *
  * @param conditional automatic transitions with a guard and collects, up to the first transition that is always taken

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Writes a transaction as a TLA+ module that the model checker TLC can search (Lamport, Specifying Systems, 2002).
  *
  * <p>Each actor is a variable: a function from its peers to configurations. Messages under way are a bag. Each input of
- * {@code docs/semantics.md}, section 4, is an action that does the whole step, faults included. Hashes and
+ * {@code docs/language.md}, section 4, is an action that does the whole step, faults included. Hashes and
  * signatures are terms: equal if and only if what they are of is equal. What cannot be written so is told in {@link
  * TlaModule#notes}.
  */

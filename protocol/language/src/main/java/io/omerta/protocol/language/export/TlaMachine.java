@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Writes the machine of one actor: operators that compute what one input leads to, as a set of outcomes, and an action for
  * each kind of input. An outcome is a record of its {@code kind}, the {@code config}uration, what was {@code sent} so far,
- * and the time if the transaction asks for it; an action is one whole step of semantics.md, section 4.3.
+ * and the time if the transaction asks for it; an action is one whole step of language.md, section 4.3.
  */
 final class TlaMachine {
     private static final int AUTOS_MAX = 64;

@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
 
 /**
  * The functions that need no declaration. Their names may be written in any case. What they compute is specified in
- * {@code docs/semantics.md}.
+ * {@code docs/language.md}.
  */
 @API(status = API.Status.STABLE)
 public enum Builtin {

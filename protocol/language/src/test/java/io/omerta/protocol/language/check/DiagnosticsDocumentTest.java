@@ -20,9 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The entries of {@code docs/diagnostics.md} are what they say they are. */
+/** {@code docs/diagnostics.md} lists every code, and the example of each is what it says it is. */
 class DiagnosticsDocumentTest {
     private static final Path DOCUMENT = Path.of("../../docs", "diagnostics.md");
+    private static final Path EXAMPLES = Path.of("src/test/resources/io/omerta/protocol/language/check/diagnostics.md");
+
+    private static final Pattern ROW =
+            Pattern.compile("^\\| ([SEW]\\d\\d) \\| ([^|]+) \\| [^|]+ \\|$", Pattern.MULTILINE);
 
     private static final Pattern ENTRY = Pattern.compile(
             """
@@ -53,15 +57,23 @@ class DiagnosticsDocumentTest {
     }
 
     static Stream<Entry> entries() throws IOException {
-        return ENTRY.matcher(Files.readString(DOCUMENT)).results().map(Entry::new);
+        return ENTRY.matcher(Files.readString(EXAMPLES)).results().map(Entry::new);
+    }
+
+    @Test
+    void theManualExplainsEveryCodeWithItsTitleInOrder() throws IOException {
+        assertEquals(
+                titles(),
+                ROW.matcher(Files.readString(DOCUMENT))
+                        .results()
+                        .map(row -> row.group(1) + " " + row.group(2))
+                        .toList());
     }
 
     @Test
     void everyCodeHasAnEntryWithItsTitleInOrder() throws IOException {
         assertEquals(
-                Arrays.stream(Code.values())
-                        .map(code -> code + " " + code.title())
-                        .toList(),
+                titles(),
                 entries().map(entry -> entry.code() + " " + entry.title()).toList());
     }
 
@@ -79,6 +91,12 @@ class DiagnosticsDocumentTest {
     @MethodSource("entries")
     void theRightExampleHasNoDiagnosticAtAll(Entry entry) {
         assertEquals("", DiagnosticText.render(diagnostics(entry.right())));
+    }
+
+    private static List<String> titles() {
+        return Arrays.stream(Code.values())
+                .map(code -> code + " " + code.title())
+                .toList();
     }
 
     private static List<Diagnostic> diagnostics(String text) {

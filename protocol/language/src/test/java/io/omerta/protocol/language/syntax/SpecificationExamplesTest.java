@@ -8,6 +8,8 @@ import io.omerta.protocol.language.source.Diagnostic;
 import io.omerta.protocol.language.source.DiagnosticText;
 import io.omerta.protocol.language.syntax.SpecificationExamples.Example;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -58,9 +60,9 @@ class SpecificationExamplesTest {
 
     @Test
     void everySyntaxCodeIsExplained() throws IOException {
-        String specification = SpecificationExamples.text();
+        String diagnostics = Files.readString(Path.of("../../docs", "diagnostics.md"));
         for (Code code : EnumSet.range(Code.S01, Code.S11)) {
-            assertTrue(specification.contains("\n| " + code + " |"), code::label);
+            assertTrue(diagnostics.contains("\n| " + code + " |"), code::label);
         }
     }
 

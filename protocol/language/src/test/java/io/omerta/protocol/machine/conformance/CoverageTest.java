@@ -35,7 +35,7 @@ class CoverageTest {
     @Test
     void everySectionOfTheSpecificationHasRules() throws IOException {
         Set<String> sections = new TreeSet<>();
-        for (String line : Files.readAllLines(Path.of("../../docs/semantics.md"))) {
+        for (String line : Files.readAllLines(Path.of("../../docs/language.md"))) {
             if (line.matches("#{2,3} [\\d.]+ .*")) {
                 sections.add(line.split(" ")[1]);
             }
