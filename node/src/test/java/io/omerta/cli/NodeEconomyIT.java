@@ -47,7 +47,7 @@ class NodeEconomyIT {
         String printed = omerta(0, "search", DOCS.resolve("thrifty/thrifty.yaml"), "--out");
 
         assertTrue(printed.contains("decides.keeps=0 cr"), printed);
-        assertTrue(Files.readString(Project.ROOT.resolve("docs/nodes.md"))
+        assertTrue(Files.readString(Project.ROOT.resolve("docs/economy.md"))
                 .contains(Files.readString(DOCS.resolve("thrifty/Thrifty.java"))));
     }
 

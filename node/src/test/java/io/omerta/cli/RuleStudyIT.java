@@ -5,10 +5,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the guide from a question about a rule to a check in CI. */
+/** Follows the guide to the economy: a first run, and the way from a question about a rule to a check in CI. */
 class RuleStudyIT {
     @Test
     void commandsPrintWhatTheGuideShows(@TempDir Path folder) throws IOException {
-        new Guide(folder).follow("rule-study.md");
+        new Guide(folder).follow("economy.md#from-a-rule-to-a-check-in-ci");
+    }
+
+    @Test
+    void theFirstEconomyPrintsWhatThePageShows(@TempDir Path folder) throws IOException {
+        new Guide(folder).follow("economy.md#a-first-run");
     }
 }
