@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 /**
  * Finds the sessions that observers may forget: honest parties ended all three transactions a day ago. Other sessions
  * stay, because a party that was offline or is faulty may still act in them.
+ *
+ * <p>Of a forgotten session there remain its output rows (0.13 kB), ids for replay protection and entries of caches; only the
+ * rows grow without limit. Chains (2 kB per session) stay if restarts, faulty nodes or changed transactions may read them.
  */
 final class CompletedSessions {
     private static final List<String> TRANSACTIONS = List.of("00@2", "01@2", "02@3");

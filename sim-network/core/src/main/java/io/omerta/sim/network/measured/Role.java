@@ -2,7 +2,7 @@ package io.omerta.sim.network.measured;
 
 import java.util.Locale;
 
-/** What a column can hold, with the names by which it is found. The manual's page on data files lists the same names. */
+/** What a column can hold, with the names by which it is found. The manual's page on data files lists the usual ones. */
 public enum Role {
     FROM("(from|source|src|origin|sender)(node|host|region|city)?(id|name)?"),
     TO("(to|target|destination|dst|dest|receiver)(node|host|region|city)?(id|name)?"),
