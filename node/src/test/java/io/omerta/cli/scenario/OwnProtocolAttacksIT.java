@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code omerta redteam} on a user's protocol, from the command line, with a scripted model and over MCP. */
 class OwnProtocolAttacksIT {
-    private static final String PAGE = "attack-your-protocol.md";
+    private static final String PAGE = "attacking.md";
     private static final String CRASH =
             "{\"type\": \"crash\", \"at\": \"530 ms\", \"duration\": \"1 s\", \"nodes\": [\"node_7\"]}";
     private static final String IDLE =

@@ -23,6 +23,11 @@ import java.util.function.ToDoubleFunction;
 /**
  * Draws the rules of runs within a fault model. One kind of fault can mask another, and too many stop all progress, so a run has few
  * rules or a few kinds only (swarm testing: Groce et al., ISSTA 2012). Chances follow from how often earlier runs had each step.
+ *
+ * <p>A run has one to four rules, or each kind with a chance of its own. A rule is meant to fire 2 to 40 times, at once or up to ten
+ * message delays after its step, mostly at the acting server. An outage lasts from a hundredth of a message's delay to half of the
+ * run; faults of messages and disks may last throughout. Ready-made clients are never the victim, and the reliable transport holds no
+ * links.
  */
 final class RuleDraws {
     private static final double COMMON_SHARE = 0.25;

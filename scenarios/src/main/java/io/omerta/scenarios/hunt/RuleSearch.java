@@ -18,6 +18,10 @@ import java.util.stream.IntStream;
 /**
  * Proposes the runs of one setting: each has a seed, a choice of clients, moves of the workload, and rules. With feedback, it keeps the
  * latest that showed something new, and some runs vary one of those.
+ *
+ * <p>New means a transition, or a pair of consecutive behaviours at a node; up to half of the runs vary a kept one. If nodes may lie,
+ * most runs have lies, and half of those no faults. In a hunt, three of four runs have {@linkplain Setting#withEagerClients eager
+ * clients}, but a violation of progress, availability or an expectation counts only with the scenario's own.
  */
 final class RuleSearch {
     private static final int PARENTS_MAX = 24;

@@ -23,7 +23,11 @@ import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
  * Draws mutants of the ledger until enough change its behaviour, and counts those that the suite and the searches notice: {@code
- * .ci/bench score}. The method is in mutation-testing.md. One worker runs at a time.
+ * .ci/bench score}. The method is in docs/ci.md. One worker runs at a time.
+ *
+ * <p>The mutants are in the packages ledger, node, exchange and statement. Each gets a new JVM and only the checks that reach it:
+ * three seconds of histories, then the detectors by turns. Searches have no trace. The limits are CPU time, so a mutant near one of
+ * them can have another result on another computer.
  */
 public final class LedgerScore {
     private static final String USAGE =

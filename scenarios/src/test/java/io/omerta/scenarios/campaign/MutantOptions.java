@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** The arguments of {@link MutantBenchmark}; mutation-testing.md explains them. */
+/** The arguments of {@link MutantBenchmark}. */
 record MutantOptions(long seed, int count, int skip, long searchSeconds, String tests, List<String> attacks, Path out) {
     private static final String DEFAULTS = "seed=1 count=30 skip=0 search=120 tests=.*Test attacks=H,L out=out/mutants";
 

@@ -5,6 +5,9 @@ import java.util.List;
 /**
  * The requests that one answer takes. Each counts against the budgets, whether it is answered or not; the first has been counted when the
  * question was put. While one is under way, the budgets hold its largest cost, and keep that unless the server says what it cost.
+ *
+ * <p>The largest cost is a token for each byte of the request and 1,000 more, all written to the cache, and the longest answer. So up
+ * to that much of a budget stays unspent. A request that is turned away with status 503, 529, or one below 500 except 408 is free.
  */
 final class Requests {
     private final List<Budget> budgets;

@@ -5,7 +5,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent can order of its node's ledger. Cassettes hash the descriptions, so a change needs a new prompt version. */
+/**
+ * What an agent can order of its node's ledger. Cassettes hash the descriptions, so a change needs a new prompt version.
+ *
+ * <p>A witness counts against the third that may be faulty from its first cheating order. An honest peer passes on a statement that
+ * was sent to it alone, so only a partition keeps two sides apart. Without force, an appointment begins once a quorum of witnesses
+ * follows.
+ */
 enum LedgerAction {
     GIVE("Pay a member at once, without a session"),
     SET_PRICE("As a provider, ask another price for an hour from now on, in micro-credits"),

@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An attacker's move that one node can make. Each field is an argument, but for the time and the sender. */
+/**
+ * An attacker's move that one node can make. Each field is an argument, but for the time and the sender.
+ *
+ * <p>Unless it is told too, the node learns of its own statement only from its peers. It still repeats a payment that has lost, unless
+ * it abstains as payer.
+ */
 record MoveAction(MoveKind kind) implements DeclaredAction {
     /** These leave out a field that has no usual value. */
     private static final String NO_ENTRY = "none";

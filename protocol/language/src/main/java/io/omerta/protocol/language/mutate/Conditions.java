@@ -17,7 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds the conditions of a transaction, and gives each a name that stays when lines move. */
+/**
+ * Finds the conditions of a transaction, and gives each a name that stays when lines move.
+ *
+ * <p>A condition is a whole guard, an operand of an {@code and} within it, or one in a function that a guard calls. Its mutant has
+ * {@code true} in its place, or {@code (CONDITION or true)} if it calls a native function or is the whole guard of an automatic
+ * transition.
+ */
 public final class Conditions {
     private static final Pattern STRING_OR_COMMENT = Pattern.compile("(\"(?:[^\"\\\\]|\\\\.)*+\")|#[^\\r\\n]*+");
 

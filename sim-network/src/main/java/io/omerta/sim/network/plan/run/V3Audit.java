@@ -41,7 +41,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares what was really served, signed and firm with the ledgers at the end. No node's opinion of its own loss enters. */
+/**
+ * Compares what was really served, signed and firm with the ledgers at the end. No node's opinion of its own loss enters.
+ *
+ * <p>A plan wins by created money, ledgers that differ from each other or from the plain sums (which count each payment id once), a
+ * lost firm or honest payment, an undone order of an owner, a loss beyond the bound, or a finding of the judge. A loss that the
+ * guarantees exclude is no win, which would bury real bugs. It is reported apart, since ignoring it would hide a cost.
+ */
 final class V3Audit {
 
     final Ruling ruling;
