@@ -15,7 +15,7 @@ class EscrowIT {
 
     @Test
     void theAttacksAndModelChecksEndAsTheirPageShows() throws IOException {
-        new Guide(folder).follow("escrow.md");
+        new Guide(folder).follow("omt.md#escrow-examples");
     }
 
     @Test

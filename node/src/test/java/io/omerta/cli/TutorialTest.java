@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every command of the tutorial, as a reader would type it, ends as the page says. */
 class TutorialTest {
-    private static final Pattern COMMAND = Pattern.compile("(?m)^\\./omerta (.*?)(?: {3}# exit status (\\d))?$");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^(?:\\$ )?omerta (.*?)(?: {3}# exit status (\\d))?$");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
     @TempDir
@@ -26,7 +26,7 @@ class TutorialTest {
     @TestFactory
     Stream<DynamicTest> everyCommandEndsAsItSays() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        Matcher command = COMMAND.matcher(Files.readString(Project.ROOT.resolve("docs/tutorial.md")));
+        Matcher command = COMMAND.matcher(Manual.read("omt.md#tutorial-two-phase-commit"));
         while (command.find()) {
             int code = command.group(2) == null ? 0 : Integer.parseInt(command.group(2));
             String line = command.group(1);
@@ -38,6 +38,11 @@ class TutorialTest {
         }
         assertTrue(tests.size() > 8, "the page has fewer commands than chapters");
         return tests.stream();
+    }
+
+    @Test
+    void theCounterexampleIsAsShown() throws IOException {
+        new Guide(folder).follow("omt.md#tutorial-two-phase-commit");
     }
 
     private String[] arguments(String line) {

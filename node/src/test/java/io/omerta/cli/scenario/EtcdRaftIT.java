@@ -1,5 +1,6 @@
 package io.omerta.cli.scenario;
 
+import static io.omerta.cli.scenario.Workspace.assertSays;
 import static io.omerta.cli.scenario.Workspace.assertShown;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Lints and builds the Go example, and follows its page. */
 class EtcdRaftIT {
-    private static final String PAGE = "etcd-raft.md";
+    private static final String PAGE = "programs.md";
     private static final Path SOURCE = Path.of("examples/etcd-raft");
 
     @TempDir
@@ -33,7 +34,7 @@ class EtcdRaftIT {
     void theStoreIsLinearizableUnlessItsLeaderReadsAlone() throws Exception {
         Workspace user = new Workspace(folder);
 
-        assertShown(PAGE, "run key-value", user.omerta(0, "run ~/key-value.yaml"));
+        assertSays(user.omerta(0, "run ~/key-value.yaml"), "  held          the history is linearizable");
         user.omerta(0, "hunt ~/key-value.yaml --to ~/none.yaml --budget 1h --runs " + RegisterGuideIT.RUNS);
         assertShown(
                 PAGE,
@@ -55,11 +56,11 @@ class EtcdRaftIT {
     void theExampleDoesWhatItsPageShows() throws Exception {
         Workspace user = new Workspace(folder);
 
-        assertShown(PAGE, "run", user.omerta(0, "run ~/etcd-raft.yaml"));
-        assertShown(PAGE, "replay", user.omerta(0, "replay ~/out/latest"));
+        assertShown(PAGE, "run etcd-raft", user.omerta(0, "run ~/etcd-raft.yaml"));
+        assertSays(user.omerta(0, "replay ~/out/latest"), "identical: 30 replications, ");
         assertShown(
                 PAGE,
-                "hunt",
+                "hunt etcd-raft",
                 user.omerta(
                         1,
                         "hunt ~/etcd-raft.yaml --runs 2000 --to ~/found.yaml",

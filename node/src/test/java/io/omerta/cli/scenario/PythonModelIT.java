@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Models written with {@code omerta.sim}. */
 class PythonModelIT {
-    private static final String PAGE = "python-models.md";
+    private static final String PAGE = "programs.md";
     private static final String WORLD = """
             schema_version: 2
             replications: 2
@@ -54,10 +54,10 @@ class PythonModelIT {
     @Test
     void theNewModelDoesWhatItsPageShows() throws IOException {
         new NewProject("quorum").writePython(user.folder());
-        assertShown(PAGE, "run", user.omerta(0, "run ~/scenario.yaml"));
+        assertShown(PAGE, "run quorum", user.omerta(0, "run ~/scenario.yaml"));
         assertShown(PAGE, "replay", user.omerta(0, "replay ~/out/latest"));
         user.omerta(0, "sweep ~/scenario.yaml --replications 1", "duration=3 s");
-        assertShown(PAGE, "hunt", user.omerta(1, "hunt ~/scenario.yaml --runs 500 --to ~/out/found.yaml"));
+        assertShown(PAGE, "hunt quorum", user.omerta(1, "hunt ~/scenario.yaml --runs 500 --to ~/out/found.yaml"));
         user.omerta(1, "run ~/out/found.yaml --view");
 
         user.write("model.py", user.read("model.py").replace("len(self.acks[key])", "len(set(self.acks[key]))"));

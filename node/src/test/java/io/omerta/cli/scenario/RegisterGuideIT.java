@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows register.md from {@code omerta new model} to the fix. */
+/** Follows the example of histories.md from {@code omerta new model} to the fix. */
 class RegisterGuideIT {
-    private static final String PAGE = "register.md";
+    private static final String PAGE = "histories.md";
 
     /** Of the hunts that must find nothing. */
     static final int RUNS = Integer.getInteger("omerta.correct.runs", 30);
@@ -49,9 +49,11 @@ class RegisterGuideIT {
         String page = user.omerta(0, "view ~/found.yaml --out ~/out").replaceFirst("(?s).*?~/(\\S+\\.html).*", "$1");
         assertSays(user.recording(page), "lost: cell", "starts with None");
 
-        user.write("model.py", patched(model, 0));
+        String print = "print(\"starts with\", self.cell[\"value\"])\n";
+        assertSays(model, print);
+        user.write("model.py", model.replace(print, print + "        if self.now > 0:\n            breakpoint()\n"));
         String saved = user.omerta(0, "events ~/found.yaml --to ~/events.jsonl");
-        assertShown(PAGE, "events", saved);
+        assertShown("programs.md", "events", saved);
         String commands = saved.lines()
                 .filter(line -> line.startsWith("  ") && !line.contains("any program"))
                 .collect(Collectors.joining("\n"))
@@ -63,7 +65,7 @@ class RegisterGuideIT {
         user.write("model.py", model.replace("+ 1, id]", "+ 1, self.id]"));
         assertSays(user.omerta(1, "run ~/scenario.yaml"), "violated      all nodes decide the same");
 
-        user.write("model.py", patched(model, 1));
+        user.write("model.py", patched(model));
         user.omerta(0, "run ~/found.yaml");
         user.omerta(0, "hunt ~/scenario.yaml --to ~/none.yaml --budget 1h --runs " + RUNS);
     }
@@ -75,10 +77,10 @@ class RegisterGuideIT {
                 "written in Python");
     }
 
-    /** Applies one of the page's diffs. */
-    private static String patched(String model, int number) throws IOException {
+    /** Applies the page's diff. */
+    private static String patched(String model) throws IOException {
         String page = Files.readString(Path.of("../docs", PAGE));
-        List<String> diff = page.split("```diff\n", -1)[number + 1]
+        List<String> diff = page.split("```diff\n", -1)[1]
                 .lines()
                 .takeWhile(line -> !line.equals("```"))
                 .toList();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublishedDefectsTest {
     private static final int STATES_MAX = 60_000;
     private static final Bounds BOUNDS = new Bounds(STATES_MAX, 30);
-    private static final Path PAGE = Path.of("../docs", "holes.md");
+    private static final Path PAGE = Path.of("src/main/resources/io/omerta/protocol/transaction/published/README.md");
 
     static List<Hole> holes() {
         return Stream.of(EscrowHoles.all(), CabalHoles.all())

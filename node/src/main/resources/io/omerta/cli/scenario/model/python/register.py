@@ -2,6 +2,12 @@
 
 The server that a client asks runs two rounds, each with a majority. It queries their cells, and then stores a cell:
 the newest one for a read, or a newer one for a write.
+
+When you have fixed that bug, plant another:
+- Let a read reply after its first round. That is the textbook bug of this protocol, and needs no crash.
+- Break ties between versions by the server's id instead of the request's. `decide` shows that at once.
+- Remove the test of the id in `accept`, and add a fault that duplicates requests. One of them then writes twice:
+  {type: duplicate-message, messages: [request], probability: 0.2, max_delay: 3 s, duration: 10 s}
 """
 
 from typing import Any
