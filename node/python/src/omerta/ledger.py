@@ -2,7 +2,7 @@
 
     omerta node history --json | python3 -m omerta.ledger
 
-It follows the five rules of docs/money.md and shares no code with the node. Signatures are taken as verified,
+It follows the five rules of docs/ledger.md and shares no code with the node. Signatures are taken as verified,
 and so is the choice among terms that have begun, since that depends on whom the owner follows.
 The exit status is 0 if both ledgers agree, 1 if one differs, and 3 if the input cannot be read.
 This file needs only the standard library, so a copy of it runs too.

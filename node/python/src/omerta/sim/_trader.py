@@ -1,4 +1,4 @@
-"""The program's side of the protocols in docs/traders.md and docs/llm-agents.md."""
+"""The program's side of the protocols in docs/language-models.md."""
 
 import json
 import os

@@ -22,7 +22,7 @@ final class CommandReference {
     static String page(CommandSpec program) {
         StringBuilder page = new StringBuilder(
                 "# Command reference\n\n"
-                        + "Generated from `omerta COMMAND --help`. See [commands](commands.md) for exit statuses and environment variables.\n");
+                        + "Generated from `omerta COMMAND --help`. See [scenarios](scenarios.md#exit-status) for exit statuses and variables.\n");
         HelpLayout.groups(program).forEach((heading, commands) -> {
             page.append("\n**" + heading + "**\n\n");
             for (CommandSpec command : commands) {

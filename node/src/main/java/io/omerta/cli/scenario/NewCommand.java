@@ -109,7 +109,7 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     template == Template.TRADER
                             ? "the template trader is written in Python; leave out --language, or see "
-                                    + home().resolve("docs/nodes.md") + " for traders in Java"
+                                    + home().resolve("docs/economy.md") + " for traders in Java"
                             : "the template register is written in Python; leave out --language, or see "
                                     + home().resolve("docs/histories.md") + " for clients in Java");
         }
@@ -147,7 +147,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("wrote " + folder.resolve("model.py") + " and " + scenario);
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
-        showPages("docs/register.md");
+        showPages("docs/histories.md");
     }
 
     private void writeTrader(Path folder) throws IOException {
@@ -158,7 +158,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out()
                 .println("search for a stronger attack with: " + RunCommandLine.of("redteam", scenario)
                         + " --attempts 100");
-        showPages("docs/traders.md");
+        showPages("docs/language-models.md");
     }
 
     private void writePython(Path folder) throws IOException {
@@ -170,7 +170,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
         terminal.out().println("figure.py needs: pip install pandas matplotlib " + home().resolve("node/python"));
-        showPages("docs/python-models.md");
+        showPages("docs/programs.md");
     }
 
     private static Path home() {
@@ -183,7 +183,7 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
         terminal.out().println("run it with: " + RunCommandLine.of("run", folder.resolve("scenario.yaml")));
         terminal.out().println("to test it and build a jar: mvn -f " + folder + " package");
-        showPages("docs/own-models.md", "javadoc/index.html");
+        showPages("docs/java.md", "javadoc/index.html");
     }
 
     void showPages(String... pages) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The lines of docs/llm-agents.md: a request as a program reads it, and its answer as a decision. Amounts are micro-credits. */
+/** The lines of docs/language-models.md: a request as a program reads it, and its answer as a decision. Amounts are micro-credits. */
 final class DecisionJson {
 
     private static final String DO = "do";

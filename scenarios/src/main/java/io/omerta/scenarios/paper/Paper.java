@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Brings the measured parts of a Markdown page up to date. HTML comments say where each comes from; {@code
- * docs/nodes.md} has their syntax. A run is named {@code SCENARIO/VARIANT}.
+ * docs/economy.md} has their syntax. A run is named {@code SCENARIO/VARIANT}.
  */
 public final class Paper {
     private static final Pattern FOLDER = Pattern.compile("<!-- scenarios: (.+) -->");
@@ -81,7 +81,7 @@ public final class Paper {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
         if (!MARK.matcher(text).find()) {
-            throw new InvalidInputException(page + " marks no table, figure or value; docs/nodes.md shows how");
+            throw new InvalidInputException(page + " marks no table, figure or value; docs/economy.md shows how");
         }
         List<String> lines = new ArrayList<>();
         boolean isCode = false;
@@ -116,7 +116,7 @@ public final class Paper {
                             .map(column -> " " + value(mark.group(1), column) + " |")
                             .collect(Collectors.joining());
         } else if (MARK.matcher(VALUE.matcher(line).replaceAll("")).find()) {
-            throw new InvalidInputException("this mark is incomplete; docs/nodes.md shows each kind");
+            throw new InvalidInputException("this mark is incomplete; docs/economy.md shows each kind");
         }
         return VALUE.matcher(line)
                 .replaceAll(found -> Matcher.quoteReplacement(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The requests about batch jobs and pools, as docs/local-api.md describes them. An {@code id} may be cut short. */
+/** The requests about batch jobs and pools, as docs/clients.md describes them. An {@code id} may be cut short. */
 public final class JobRequests {
     private JobRequests() {}
 

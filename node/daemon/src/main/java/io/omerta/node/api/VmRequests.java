@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The requests about VMs, as docs/local-api.md describes them. An {@code id} is that of a VM, or its start. */
+/** The requests about VMs, as docs/clients.md describes them. An {@code id} is that of a VM, or its start. */
 public final class VmRequests {
     /** The default of a limit in micros. */
     public static final String NO_LIMIT = "" + Long.MAX_VALUE;

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all statements and both ledgers as one JSON object, in the form that history.md describes and the Python checker reads. Ids
+ * Writes all statements and both ledgers as one JSON object, in the form that members.md describes and the Python checker reads. Ids
  * are hexadecimal, so they sort as in the node. Only one statement at a time is in the heap.
  */
 public final class HistoryJson {

@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The versioned interface for programs (docs/local-api.md). It adds what the command line does in its own process. */
+/** The versioned interface for programs (docs/clients.md). It adds what the command line does in its own process. */
 final class LocalApi {
 
     private static final long STATUS_MILLIS = 1_000;

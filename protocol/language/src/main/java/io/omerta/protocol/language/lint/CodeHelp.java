@@ -29,7 +29,7 @@ public final class CodeHelp {
             case E08, E09 -> "Correct the name, or declare the message.";
             case E10 -> "Correct the name, or declare the block.";
             case E11 -> "Correct the name, or declare the state in this actor.";
-            case E12 -> "Correct the name, or declare the function; built-in functions are in semantics.md, section 5.";
+            case E12 -> "Correct the name, or declare the function; built-in functions are in language.md, section 5.";
             case E13 -> "Correct the name, or declare the enum.";
             case E14 -> "Correct the name, or add the member to the enum.";
             case E15 -> "Write the enum before the member, as Enum.MEMBER, and the one that has it.";
@@ -51,7 +51,7 @@ public final class CodeHelp {
 
             case W01 -> "An actor without a terminal state never ends its session, which then holds memory for ever.";
             case W02 -> "No transition leads here from the initial state. Add one, or remove the state.";
-            case W03 -> "Look at what the operator does with these types; see the table of arithmetic in semantics.md.";
+            case W03 -> "Look at what the operator does with these types; see the table of arithmetic in language.md.";
             case W04 -> "An optional field may be null, and using null is a runtime error. Compare it with null first.";
             case W05 -> "If no guard ever holds, the actor stays here. Add a timeout, or an else.";
             case W06 -> "A peer may never answer. Add a timeout, or mark the state `idle` if it may wait for ever.";
