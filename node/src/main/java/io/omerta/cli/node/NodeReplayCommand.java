@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.recording.Replay;
+import io.omerta.node.service.FolderReplay;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.peer.PeerObserver;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class NodeReplayCommand implements Callable<Integer> {
         Replay.Result result;
         try (ProgressLine line = new ProgressLine(terminal)) {
             Runnable progress = ShownProgress.ofInputs(line, "");
-            result = folder.replay(
+            result = new FolderReplay(folder).run(
                     recording == null ? folder.recording() : recording,
                     NodeConfig.read(folder.config()),
                     node.passphrase(),

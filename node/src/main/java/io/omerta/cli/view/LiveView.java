@@ -5,6 +5,7 @@ import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.recording.Replay;
+import io.omerta.node.service.FolderReplay;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
@@ -111,7 +112,7 @@ final class LiveView {
         Watcher watcher = new Watcher(node);
         Runnable progress = ShownProgress.ofInputs(line, "node " + (node + 1) + " of " + folders.size() + ": ");
         Replay.Result result =
-                folder.replay(folder.recording(), NodeConfig.read(folder.config()), passphrase, watcher, now -> {
+                new FolderReplay(folder).run(folder.recording(), NodeConfig.read(folder.config()), passphrase, watcher, now -> {
                     watcher.nowNanos = now;
                     progress.run();
                 });

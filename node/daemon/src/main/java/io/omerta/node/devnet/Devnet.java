@@ -14,6 +14,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
+import io.omerta.node.service.FolderReplay;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
@@ -260,7 +261,7 @@ public final class Devnet implements AutoCloseable {
     /** Replays what a node has recorded, after it has stopped. */
     public Replay.Result replay(int node) {
         NodeFolder folder = folders.get(node);
-        return folder.replay(folder.recording(), NodeConfig.read(folder.config()), null);
+        return new FolderReplay(folder).run(folder.recording(), NodeConfig.read(folder.config()), null);
     }
 
     /** Stops one node, as its owner would. */

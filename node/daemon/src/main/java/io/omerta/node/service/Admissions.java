@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 final class Admissions {
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NodeMembers members;
     private final LiveLedger ledger;
 
-    Admissions(RunningNode node) {
+    Admissions(LocalMember node) {
         this.node = node;
         this.members = new NodeMembers(node);
         this.ledger = node.ledger();
@@ -147,8 +147,8 @@ final class Admissions {
 
     /** Why the ledger keeps this node, as the steward, from acting now. */
     Optional<String> obstacle() {
-        if (node.baseWatch().isPresent()) {
-            return node.baseWatch().map(BaseWatch::warning);
+        if (node.awaitsBase()) {
+            return node.baseWarning();
         } else if (members.membership().list() == null) {
             return Optional.of("this node has no member list yet; connect it to a member");
         }
@@ -164,7 +164,7 @@ final class Admissions {
 
     /** For {@code status}. */
     Optional<String> warning() {
-        return node.baseWatch().isPresent() ? Optional.empty() : missingList().or(this::foreignStatements);
+        return node.awaitsBase() ? Optional.empty() : missingList().or(this::foreignStatements);
     }
 
     /** A newcomer has no list either, but then no ledger that follows an earlier one. Only release 0.5 has left a node so. */

@@ -32,13 +32,13 @@ final class BaseTaking {
     /** A member's list comes within moments of its terms, and may name a base. */
     private static final int STEPS_TO_HEAR_LISTS = 3;
 
-    private final RunningNode node;
+    private final MigratingNode node;
     private final NodeMembers members;
     private @Nullable Membership takenFor;
     private Importer.@Nullable TakenBase taken;
     private int steps;
 
-    BaseTaking(RunningNode node) {
+    BaseTaking(MigratingNode node) {
         this.node = node;
         this.members = new NodeMembers(node);
     }

@@ -29,7 +29,7 @@ final class BaseWatch {
     private static final String REKEY =
             "Agree on a member, which runs \"omerta node rekey\"; the others run \"omerta node rekey -\" with its invite";
 
-    private final RunningNode node;
+    private final MigratingNode node;
     private final EventLog log;
     private final MigrationFiles files;
     private final BaseTaking taking;
@@ -39,7 +39,7 @@ final class BaseWatch {
     private int asked;
     private int restingSteps;
 
-    BaseWatch(RunningNode node, EventLog log) {
+    BaseWatch(MigratingNode node, EventLog log) {
         this.node = node;
         this.log = log;
         this.files = new MigrationFiles(node.folder());
@@ -47,7 +47,7 @@ final class BaseWatch {
     }
 
     /** The base to which a node is to switch. */
-    static Optional<Hash> named(RunningNode node) {
+    static Optional<Hash> named(MigratingNode node) {
         return Optional.ofNullable(node.peer().terms().base())
                 .or(() -> LedgerList.base(node.look(Peer::members).extension()));
     }

@@ -36,10 +36,10 @@ public final class Earnings {
     private Earnings() {}
 
     /** For the pages. */
-    public static ObjectNode of(RunningNode node) {
+    public static ObjectNode of(AccountHolder node) {
         Sums sums = node.ledger()
                 .read(ledger -> sums(node, ledger, ledger.readings().account(0, Map.of())));
-        RentalHistory history = node.providing().earnings().rentals();
+        RentalHistory history = node.earnings().rentals();
         ObjectNode answer = JsonNodeFactory.instance
                 .objectNode()
                 .put("lending_credits", Amount.text(sums.income().rentalMicros()))
@@ -74,8 +74,8 @@ public final class Earnings {
     }
 
     /** With what was paid before the network's base. */
-    static Sums sums(RunningNode node, PeerLedger ledger, AccountSummary account) {
-        DealTally before = node.providing().earnings().deals();
+    static Sums sums(AccountHolder node, PeerLedger ledger, AccountSummary account) {
+        DealTally before = node.earnings().deals();
         ToLongFunction<Hash> paidBefore = lock -> {
             Base.OpenLock open = ledger.node().history().terms().openLock(lock);
             return open != null ? open.paidMicros() : ledger.node().archive().holds(lock) ? 0 : Long.MAX_VALUE;
@@ -107,8 +107,8 @@ public final class Earnings {
     }
 
     /** Adds the hours of free leases to the answer of {@code wallet}, if there were any. */
-    static void addFreeHours(ObjectNode wallet, RunningNode node) {
-        RentalHistory.Time free = node.providing().earnings().rentals().free();
+    static void addFreeHours(ObjectNode wallet, AccountHolder node) {
+        RentalHistory.Time free = node.earnings().rentals().free();
         if (!free.equals(RentalHistory.Time.NONE)) {
             wallet.put("free_hours_lent", AccountJson.hours(free.lentSeconds()))
                     .put("free_hours_rented", AccountJson.hours(free.usedSeconds()));
@@ -116,8 +116,8 @@ public final class Earnings {
     }
 
     /** The same for the latest rentals. */
-    static void addRentals(ObjectNode wallet, RunningNode node) {
-        for (RentalRecord rental : node.providing().earnings().rentals().latest(LISTED_IN_WALLET_MAX)) {
+    static void addRentals(ObjectNode wallet, AccountHolder node) {
+        for (RentalRecord rental : node.earnings().rentals().latest(LISTED_IN_WALLET_MAX)) {
             wallet.withArrayProperty("rentals")
                     .addObject()
                     .put("since", since(rental))

@@ -33,7 +33,7 @@ public final class HistoryRepair {
             try {
                 NodeHistory.verify(folder);
                 if (recomputes && NodeHistory.isInUse(folder)) {
-                    NodeHistory.requireRoomToRecompute(folder.root(), NodeExamination.freeBytes(folder));
+                    NodeHistory.requireRoomToRecompute(folder.root(), folder.freeBytes());
                     folders.setAsideIntact();
                 }
             } catch (DamagedHistoryException damage) {

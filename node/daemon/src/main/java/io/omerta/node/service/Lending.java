@@ -22,9 +22,9 @@ public final class Lending {
     private static final String EDITED =
             "omerta.yaml was edited after this form was read, so nothing was changed; check the values and save again";
 
-    private final RunningNode node;
+    private final AdministeredNode node;
 
-    public Lending(RunningNode node) {
+    public Lending(AdministeredNode node) {
         this.node = node;
     }
 

@@ -1,44 +1,38 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.ops.StatusPage;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.rental.BalancePrice;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Prices and ranks in {@code status}, on the status page and in the metrics. */
+/** Prices and ranks on the status page and in the metrics. */
 final class MarketStatus {
-    private final RunningNode node;
+    private final AdministeredNode node;
     private CompletableFuture<Void> survey = CompletableFuture.completedFuture(null);
     private volatile List<List<String>> offers = List.of();
 
-    MarketStatus(RunningNode node) {
+    MarketStatus(AdministeredNode node) {
         this.node = node;
     }
 
     /** Starts the background work on prices, and registers the metrics. */
-    AutoCloseable start() {
+    AutoCloseable start(PrometheusRegistry registry) {
         NodeMarket market = node.providing().market();
         GaugeWithCallback.builder()
                 .name("omerta_price_factor")
                 .help("Factor by which this node's balance scales its prices")
                 .callback(each ->
                         each.call(market.scale().orElse(BalancePrice.START).factor()))
-                .register(node.metrics());
+                .register(registry);
         return market.watch(node.peer());
-    }
-
-    /** Adds fields and warnings to the answer of {@code status}. */
-    void describe(ObjectNode status) {
-        NodeMarket market = node.providing().market();
-        market.scale().ifPresent(any -> status.put("pricing", market.explanation()));
     }
 
     void addTo(StatusPage page) {

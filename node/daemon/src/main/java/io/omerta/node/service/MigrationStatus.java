@@ -24,11 +24,11 @@ final class MigrationStatus {
     /** By then a member has had its answer from the steward. */
     private static final Duration WARNING = Duration.ofDays(90);
 
-    private final RunningNode node;
+    private final MigratingNode node;
     private final V3Migration migration;
     private final List<StatusLine> lines = new ArrayList<>();
 
-    private MigrationStatus(RunningNode node, V3Migration migration) {
+    private MigrationStatus(MigratingNode node, V3Migration migration) {
         this.node = node;
         this.migration = migration;
         describeBase();
@@ -36,7 +36,7 @@ final class MigrationStatus {
         describeAdditions();
     }
 
-    static List<StatusLine> lines(RunningNode node) {
+    static List<StatusLine> lines(MigratingNode node) {
         return node.migration()
                 .map(moved -> new MigrationStatus(node, moved).lines)
                 .orElse(List.of());

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,8 +39,9 @@ final class NameExchange {
     /** All that decides who has which name. */
     private record Inputs(Map<PeerId, String> suggested, Membership list, NodeConfig config) {}
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final PeerNames names;
+    private final Supplier<List<String>> reservedNames;
     private final EventLog log;
 
     /** What the neighbours call themselves. */
@@ -52,8 +54,10 @@ final class NameExchange {
     private Inputs applied;
     private long polls;
 
-    NameExchange(RunningNode node, EventLog log) {
+    /** @param reservedNames those to which the configuration grants something, and which no peer has yet */
+    NameExchange(LocalMember node, Supplier<List<String>> reservedNames, EventLog log) {
         this.node = node;
+        this.reservedNames = reservedNames;
         this.names = node.names();
         this.log = log;
         this.applied = new Inputs(Map.of(), list(), node.config());
@@ -170,7 +174,7 @@ final class NameExchange {
     }
 
     private void takeAll(Inputs now) {
-        List<String> reserved = node.providing().unknownNames();
+        List<String> reserved = reservedNames.get();
         now.suggested().forEach((peer, name) -> {
             if (!peer.equals(node.peerId()) && !reserved.contains(name) && !isInConfiguration(names.of(peer))) {
                 var unused = names.adopt(peer, name);

@@ -49,7 +49,7 @@ final class NetworkAccess implements AutoCloseable {
 
     private record Notice(PeerId from, ByteString statements) {}
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final UdpMesh mesh;
 
     private final RentalServices rentals;
@@ -72,7 +72,7 @@ final class NetworkAccess implements AutoCloseable {
     private volatile String failure = "";
     private volatile boolean closed;
 
-    NetworkAccess(RunningNode node, UdpMesh mesh, RentalServices rentals, EventLog log) {
+    NetworkAccess(LocalMember node, UdpMesh mesh, RentalServices rentals, EventLog log) {
         this.node = node;
         this.mesh = mesh;
 

@@ -50,16 +50,16 @@ final class NodeAdmin {
         throw new NodeRefusedException("the program that runs this node serves no page; use \"omerta node start\"");
     };
 
-    private final RunningNode node;
+    private final AdministeredNode node;
 
     private final Map<Class<? extends Request>, Function<Request, JsonNode>> answers = new HashMap<>();
     private final long sinceNanos = System.nanoTime();
 
-    NodeAdmin(RunningNode node) {
+    NodeAdmin(AdministeredNode node) {
         this(node, NO_PAGE);
     }
 
-    NodeAdmin(RunningNode node, Supplier<JsonNode> page) {
+    NodeAdmin(AdministeredNode node, Supplier<JsonNode> page) {
         this.node = node;
 
         on(NodeRequests.Status.class, request -> status());
@@ -143,7 +143,8 @@ final class NodeAdmin {
         answer.put("grace_period", node.peer().terms().grace().text());
         new NodeMembers(node).describe(answer);
         node.policy().describe(answer);
-        new MarketStatus(node).describe(answer);
+        NodeMarket market = node.providing().market();
+        market.scale().ifPresent(any -> answer.put("pricing", market.explanation()));
         new V3Status(node).describe(answer);
         answer.put("port", node.port());
         answer.put(

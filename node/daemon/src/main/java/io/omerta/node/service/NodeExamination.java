@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a folder with the code of a start, and says what that would do. It goes on after a refusal, and changes nothing. */
 public final class NodeExamination implements FolderFiles.Parts {
-    /** A node writes little, but must never be unable to. */
-    static final long DISK_BYTES_MIN = 16 << 20;
-
     private static final String AS_RESTORED = "acts as a restored one and fetches what its neighbours have";
 
     /** What a start makes of a part of the folder, the mildest first. */
@@ -104,7 +101,7 @@ public final class NodeExamination implements FolderFiles.Parts {
         } else if (recomputing != null && self.isPresent() && withLedger.isEmpty()) {
             recomputing.accept("nothing is recomputed, since this node has no ledger until it has its base");
         }
-        isGood("disk", () -> requireRoom(folder));
+        isGood("disk", folder::requireRoom);
         config.ifPresent(own -> isGood("machines", () -> RentingSettings.requirePrograms(own)));
         config.filter(any -> !runs()).ifPresent(this::tryPorts);
     }
@@ -182,7 +179,7 @@ public final class NodeExamination implements FolderFiles.Parts {
         }
         try {
             new NodeHistory(folder, self)
-                    .recompute(() -> freeBytes(folder), System.currentTimeMillis(), progress)
+                    .recompute(folder::freeBytes, System.currentTimeMillis(), progress)
                     .ifPresent(difference -> {
                         throw new NodeRefusedException(
                                 "the stored ledger is not what its statements give: " + difference
@@ -250,22 +247,6 @@ public final class NodeExamination implements FolderFiles.Parts {
 
     private void note(String what, Verdict verdict, String problem) {
         findings.put(what, new Finding(what, verdict, problem));
-    }
-
-    /** @throws NodeRefusedException if the disk is all but full */
-    static void requireRoom(NodeFolder folder) {
-        long free = freeBytes(folder);
-        if (free < DISK_BYTES_MIN) {
-            throw NodeRefusedException.passing(
-                    folder.root() + ": the disk has " + (free >> 20) + " MiB left; a node needs "
-                            + (DISK_BYTES_MIN >> 20) + " MiB for its journal",
-                    null);
-        }
-    }
-
-    /** Room on the disk of a folder. A {@code FileStore} would look for the disk's mount, which a chroot does not show. */
-    static long freeBytes(NodeFolder folder) {
-        return folder.root().toFile().getUsableSpace();
     }
 
     private static void requireUdp(InetSocketAddress where) {

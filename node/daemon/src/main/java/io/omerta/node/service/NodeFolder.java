@@ -11,10 +11,7 @@ import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.KeyFile;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
-import io.omerta.node.recording.NoRecordingException;
-import io.omerta.node.recording.Replay;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
@@ -30,7 +27,6 @@ import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.Choice;
-import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
@@ -45,11 +41,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Where a node keeps everything. One folder is one member of one network. */
 public record NodeFolder(Path root) {
+    /** A node writes little, but must never be unable to. */
+    static final long DISK_BYTES_MIN = 16 << 20;
+
     /** Public keys and signatures that a node remembers as checked. */
     private static final int KEYS_MAX = 4_096;
 
@@ -365,41 +363,6 @@ public record NodeFolder(Path root) {
         }
     }
 
-    /**
-     * Replays the newest recording of the node.
-     *
-     * @param config with which it was recorded
-     * @throws NodeRefusedException if there is none, or the node cannot be read
-     */
-    public Replay.Result replay(Path recording, NodeConfig config, char @Nullable [] passphrase) {
-        return replay(recording, config, passphrase, PeerObserver.none(), nowNanos -> {});
-    }
-
-    /**
-     * The same for somebody who watches.
-     *
-     * @param observer sees each step of the machines
-     * @param clock is told what the node's clock showed before each input
-     */
-    public Replay.Result replay(
-            Path recording,
-            NodeConfig config,
-            char @Nullable [] passphrase,
-            PeerObserver observer,
-            LongConsumer clock) {
-        requireNode();
-        if (!Files.exists(recording)) {
-            throw new NodeRefusedException(recording
-                    + ": there is no recording; a node makes one if recording.enabled is true in " + config());
-        }
-        try {
-            LivePeer.Self self = PeerSetup.self(this, identity(passphrase, new SecureRandom()), config);
-            return RecordedLedger.replay(recording, self, observer, clock);
-        } catch (JournalException | InvalidIdentityException | NoRecordingException e) {
-            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
     /** Who the node is. */
     public PeerId peerId(char @Nullable [] passphrase) {
         requireNode();
@@ -479,5 +442,21 @@ public record NodeFolder(Path root) {
         if (!Files.isWritable(root)) {
             throw new NodeRefusedException(root + ": the folder cannot be written by this user");
         }
+    }
+
+    /** @throws NodeRefusedException if the disk is all but full */
+    void requireRoom() {
+        long free = freeBytes();
+        if (free < DISK_BYTES_MIN) {
+            throw NodeRefusedException.passing(
+                    root + ": the disk has " + (free >> 20) + " MiB left; a node needs "
+                            + (DISK_BYTES_MIN >> 20) + " MiB for its journal",
+                    null);
+        }
+    }
+
+    /** Room on the disk of the folder. A {@code FileStore} would look for the disk's mount, which a chroot does not show. */
+    long freeBytes() {
+        return root.toFile().getUsableSpace();
     }
 }

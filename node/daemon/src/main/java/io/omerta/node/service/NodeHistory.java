@@ -148,7 +148,7 @@ final class NodeHistory {
      * @throws NodeRefusedException if the free bytes are too few for that
      */
     static void requireRoomToRecompute(Path root, long freeBytes) throws IOException {
-        long neededBytes = 2 * new StoreFolders(root).bytes() + NodeExamination.DISK_BYTES_MIN;
+        long neededBytes = 2 * new StoreFolders(root).bytes() + NodeFolder.DISK_BYTES_MIN;
         if (freeBytes < neededBytes) {
             throw new NodeRefusedException("nothing is recomputed: that needs " + ((neededBytes >> 20) + 1)
                     + " MiB free in " + root + ", and the disk has " + (freeBytes >> 20)

@@ -24,7 +24,7 @@ final class NodeHttp {
 
     private NodeHttp() {}
 
-    static HttpStatus open(InetSocketAddress where, PrometheusRegistry registry, RunningNode node) {
+    static HttpStatus open(InetSocketAddress where, PrometheusRegistry registry, AdministeredNode node) {
         NodeAdmin admin = new NodeAdmin(node);
         MarketStatus market = new MarketStatus(node);
         boolean showsPage = node.config().get(ConfigKey.STATUS_PAGE);
@@ -48,7 +48,7 @@ final class NodeHttp {
                 .html();
     }
 
-    static String page(RunningNode node, NodeAdmin admin, MarketStatus market) {
+    static String page(AdministeredNode node, NodeAdmin admin, MarketStatus market) {
         JsonNode status = admin.status();
         List<String> attention = Stream.of("troubles", "warnings")
                 .flatMap(field -> status.path(field).valueStream())
@@ -93,7 +93,7 @@ final class NodeHttp {
                 .html();
     }
 
-    private static List<List<String>> hosted(RunningNode node) {
+    private static List<List<String>> hosted(AdministeredNode node) {
         return node.hosted().stream()
                 .map(vm -> List.of(
                         vm.id(),
@@ -106,7 +106,7 @@ final class NodeHttp {
                 .toList();
     }
 
-    private static List<List<String>> noticesAndQueue(RunningNode node) {
+    private static List<List<String>> noticesAndQueue(AdministeredNode node) {
         try {
             JsonNode answer = DeskClient.ask(node.folder().machineSocket(), new VmRequests.RentedOut());
             return RentedOutText.lines(answer, node.names()::text).stream()
@@ -117,7 +117,7 @@ final class NodeHttp {
         }
     }
 
-    private static List<List<String>> rented(RunningNode node) {
+    private static List<List<String>> rented(AdministeredNode node) {
         try {
             return DeskClient.rented(node.folder().machineSocket())
                     .valueStream()

@@ -30,9 +30,9 @@ final class NodeMembers {
     private static final String NO_STEWARD =
             "this node follows no steward; \"omerta node rekey\" appoints one, and \"omerta node rekey -\" takes an invite's";
 
-    private final RunningNode node;
+    private final LocalMember node;
 
-    NodeMembers(RunningNode node) {
+    NodeMembers(LocalMember node) {
         this.node = node;
     }
 

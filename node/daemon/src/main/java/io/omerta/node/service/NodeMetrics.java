@@ -24,9 +24,9 @@ final class NodeMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final PrometheusRegistry registry;
-    private final RunningNode node;
+    private final AdministeredNode node;
 
-    NodeMetrics(PrometheusRegistry registry, RunningNode node) {
+    NodeMetrics(PrometheusRegistry registry, AdministeredNode node) {
         this.registry = registry;
         this.node = node;
     }
@@ -73,7 +73,7 @@ final class NodeMetrics {
                 "omerta_ledger_capacity_ratio",
                 "Size of the ledger, as a share of what the heap supports",
                 this::ledgerShare);
-        gauge("omerta_disk_free_bytes", "Free space on the disk of the node's folder", this::freeBytes);
+        gauge("omerta_disk_free_bytes", "Free space on the disk of the node's folder", node.folder()::freeBytes);
         gauge("omerta_peers_connected", "Peers that can be reached", () -> node.meshStatus().peers().stream()
                 .filter(MeshStatus.Peer::connected)
                 .count());
@@ -194,10 +194,6 @@ final class NodeMetrics {
                 .exceptionally(busy -> Double.NaN)
                 .completeOnTimeout(Double.NaN, 1, TimeUnit.SECONDS)
                 .join();
-    }
-
-    private double freeBytes() {
-        return NodeExamination.freeBytes(node.folder());
     }
 
     private Map<String, Integer> sessions() {

@@ -26,12 +26,12 @@ final class NodeRekey {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String UNCHANGED = "the key was not changed";
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NetworkKeys keys;
     private final StewardFile steward;
     private final NodeMembers members;
 
-    NodeRekey(RunningNode node) {
+    NodeRekey(LocalMember node) {
         this.node = node;
         this.keys = node.folder().networkKeys();
         this.steward = new StewardFile(node.folder());
@@ -55,7 +55,7 @@ final class NodeRekey {
                             : "nothing; a former key connects only listed members, and \"omerta node expel PEER\" on the steward excludes one");
             node.access().change(keys::forget);
         } else if (key.isEmpty()) {
-            if (node.baseWatch().isPresent() || members.membership().list() == null) {
+            if (node.awaitsBase() || members.membership().list() == null) {
                 beginAnew(details);
             } else {
                 askForAppointment(isForced, details);
@@ -165,7 +165,7 @@ final class NodeRekey {
         Membership former = members.membership();
         long assumedMicros =
                 node.ledger().read(own -> own.node().history().members().grantMicros());
-        if (node.baseWatch().isEmpty() && assumedMicros == 0) {
+        if (!node.awaitsBase() && assumedMicros == 0) {
             throw new NodeRefusedException(
                     UNCHANGED + ", because this node has no member list yet; connect it to a member");
         }
@@ -177,7 +177,7 @@ final class NodeRekey {
         node.access().change(() -> {
             keys.change(key);
             choose(Choice.of(new Appointment(node.peerId(), key.networkId())));
-            if (node.baseWatch().isEmpty()) {
+            if (!node.awaitsBase()) {
                 members.command(new MemberCommand.SetGrant(assumedMicros));
             } else {
                 members.publish(MemberList.first(
@@ -234,7 +234,7 @@ final class NodeRekey {
                                 ? "this node"
                                 : node.names().text(peer))
                         .orElse("none"));
-        if (node.baseWatch().isEmpty()) {
+        if (!node.awaitsBase()) {
             members.addWait(details);
         }
     }

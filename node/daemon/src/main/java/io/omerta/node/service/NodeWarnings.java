@@ -11,7 +11,7 @@ final class NodeWarnings {
 
     private NodeWarnings() {}
 
-    static List<String> of(RunningNode node) {
+    static List<String> of(AdministeredNode node) {
         List<String> warnings = new ArrayList<>(
                 node.baseWatch().map(watch -> List.of(watch.warning())).orElseGet(new V3Restore(node)::warnings));
         warnings.addAll(node.invariants().warnings());
@@ -30,7 +30,7 @@ final class NodeWarnings {
         return warnings;
     }
 
-    private static List<String> differences(RunningNode node) {
+    private static List<String> differences(AdministeredNode node) {
         List<String> all = node.neighbourTerms().differences();
         return all.size() <= NEIGHBOURS_NAMED_MAX
                 ? all
@@ -39,7 +39,7 @@ final class NodeWarnings {
                         all.size() + " neighbours have other terms, or must upgrade; \"omerta node peers\" marks them");
     }
 
-    private static Optional<String> changedTerms(RunningNode node) {
+    private static Optional<String> changedTerms(AdministeredNode node) {
         try {
             return TermsFile.holds(node.folder().terms(), node.peer().terms())
                     ? Optional.empty()

@@ -9,9 +9,9 @@ import io.omerta.node.rent.provider.OfferPause;
 
 /** The commands that only the owner's page sends. */
 final class OwnerCommands {
-    private final RunningNode node;
+    private final AdministeredNode node;
 
-    OwnerCommands(RunningNode node) {
+    OwnerCommands(AdministeredNode node) {
         this.node = node;
     }
 

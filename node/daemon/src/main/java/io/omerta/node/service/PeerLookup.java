@@ -17,9 +17,9 @@ final class PeerLookup {
     private static final long NAME_PATIENCE_NANOS = 4_000_000_000L;
     private static final long POLL_NANOS = 100_000_000;
 
-    private final RunningNode node;
+    private final LocalMember node;
 
-    PeerLookup(RunningNode node) {
+    PeerLookup(LocalMember node) {
         this.node = node;
     }
 

@@ -44,13 +44,13 @@ final class Providing {
     private String loggedReason = "";
     private Optional<String> loggedNames = Optional.empty();
 
-    Providing(RunningNode.Start start, Supplier<NodeConfig> config, PeerNames names) {
+    Providing(NodeFolder folder, Supplier<NodeConfig> config, PeerNames names, HostClock clock, EventLog log) {
         this.config = config;
-        this.folder = start.folder();
+        this.folder = folder;
         this.names = names;
         this.members = new KnownMembers(names);
-        this.clock = start.clock();
-        this.log = start.log();
+        this.clock = clock;
+        this.log = log;
         this.market = new NodeMarket(folder, config, members, log);
         this.pause = new OfferPause(folder.root());
         this.rules = new AvailabilityWatch(() -> RentingSettings.rules(config.get()), SystemSensors::new);

@@ -6,6 +6,7 @@ import io.omerta.node.api.Routes;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.earnings.EarningsFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.GuardedClock;
 import io.omerta.node.host.HostClock;
@@ -25,7 +26,6 @@ import io.omerta.node.store.JournalException;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.PastMoney;
 import io.omerta.node.wallet.WrongClock;
-import io.omerta.protocol.host.Input;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
@@ -36,7 +36,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,7 +47,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs: everything that it consists of, opened in the order in which one needs the other. */
-public final class RunningNode implements AutoCloseable {
+public final class RunningNode implements AdministeredNode, AutoCloseable {
     /**
      * What a node is started with.
      *
@@ -95,16 +94,16 @@ public final class RunningNode implements AutoCloseable {
 
     private RunningNode(Start start, Supplier<JsonNode> page, Runnable shrinkHeap) throws IOException {
         this.start = start;
-        NodeExamination.requireRoom(start.folder());
+        start.folder().requireRoom();
         new FolderImport(start.folder(), start.passphrase()).run(start.log()::warn);
-        this.history = new V3Folder(start);
+        this.history = new V3Folder(start.folder(), start.clock(), start.log());
         this.settings = new LiveConfig(start);
         this.log = start.log();
         this.clock = new GuardedClock(start.clock());
         this.invariants = new LedgerWatch(log);
         this.names = start.folder().names();
         this.neighbours = new Neighbours(names, log, this::meetTwin);
-        this.providing = new Providing(start, settings::get, names);
+        this.providing = new Providing(start.folder(), settings::get, names, start.clock(), log);
         NodeConfig config = settings.get();
         try {
             NodeFolder folder = start.folder();
@@ -124,7 +123,7 @@ public final class RunningNode implements AutoCloseable {
                     file,
                     this::ownPeer,
                     config.get(ConfigKey.JOURNAL_BYTES),
-                    () -> NodeExamination.freeBytes(folder),
+                    folder::freeBytes,
                     clock,
                     log);
             care.makeRoom();
@@ -165,8 +164,8 @@ public final class RunningNode implements AutoCloseable {
                     .market()
                     .openRisks(peer, NodeFolder.inProtocol(identity.signer()))
                     .ifPresent(risks -> opened(ComplaintSharing.start(mesh, neighbours, risks)));
-            opened(new MarketStatus(this).start());
-            this.nameExchange = new NameExchange(this, log);
+            opened(new MarketStatus(this).start(registry));
+            this.nameExchange = new NameExchange(this, providing::unknownNames, log);
             opened(nameExchange.start());
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
             Routes admin = new NodeAdmin(this, page).routes();
@@ -257,30 +256,33 @@ public final class RunningNode implements AutoCloseable {
         migration.ifPresent(moved -> opened(moved.serve(mesh)));
     }
 
-    /** Machines that run here, and would end with the node. */
-    int machines() {
+    @Override
+    public int machines() {
         return office.size();
     }
 
-    /** A warning if VMs run unconfined here. */
-    Optional<String> unconfined() {
+    @Override
+    public Optional<String> unconfined() {
         return settings.unconfined();
     }
 
-    /** That VMs are emulated, or have no default image. */
-    List<String> providerWarnings() {
+    @Override
+    public List<String> providerWarnings() {
         return office.hosting().warnings();
     }
 
-    NodeConfig config() {
+    @Override
+    public NodeConfig config() {
         return settings.get();
     }
 
-    JournalCare journalCare() {
+    @Override
+    public JournalCare journalCare() {
         return care;
     }
 
-    LedgerWatch invariants() {
+    @Override
+    public LedgerWatch invariants() {
         return invariants;
     }
 
@@ -288,15 +290,23 @@ public final class RunningNode implements AutoCloseable {
         return registry;
     }
 
-    UdpMesh mesh() {
+    @Override
+    public UdpMesh mesh() {
         return mesh;
     }
 
-    Providing providing() {
+    @Override
+    public EarningsFile earnings() {
+        return providing.earnings();
+    }
+
+    @Override
+    public Providing providing() {
         return providing;
     }
 
-    List<HostedVm> hosted() {
+    @Override
+    public List<HostedVm> hosted() {
         return office.hosted();
     }
 
@@ -322,11 +332,12 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
-    boolean isStopping() {
+    @Override
+    public boolean isStopping() {
         return leaves || closed || ended.isDone();
     }
 
-    /** Why the node cannot take part in sessions now. */
+    @Override
     public List<String> troubles() {
         List<String> troubles = new ArrayList<>();
         if (isStopping()) {
@@ -344,154 +355,131 @@ public final class RunningNode implements AutoCloseable {
     /** Why a peer would not take this node's payment or lock. */
     private Optional<String> conflict(PeerId other) {
         return access.obstacle(other)
-                .or(() -> baseWatch.map(BaseWatch::warning))
+                .or(this::baseWarning)
                 .or(() -> neighbourTerms.difference(other))
                 .or(this::wrongClock);
     }
 
-    /** What to tell the owner if most peers have another time. The node then signs no payment or lock. */
-    Optional<String> wrongClock() {
+    @Override
+    public Optional<String> wrongClock() {
         return neighbours.haveOtherClocks() && !clocks.wasRight()
                 ? Optional.of(WrongClock.text(clocks.offsetNanos()))
                 : Optional.empty();
     }
 
+    @Override
     public PeerId peerId() {
         return identity.peerId();
     }
 
+    @Override
     public Identity identity() {
         return identity;
     }
 
+    @Override
     public NodeFolder folder() {
         return start.folder();
     }
 
+    @Override
     public LivePeer peer() {
         return peer;
     }
 
-    /** The port of the mesh. */
+    @Override
     public int port() {
         return mesh.port();
     }
 
-    /** Sends something to a peer and waits until it comes back; nanoseconds. */
-    long pingNanos(PeerId other) {
+    @Override
+    public long pingNanos(PeerId other) {
         long began = System.nanoTime();
         await(mesh.request(other, new byte[0], Duration.ofSeconds(5)));
         return System.nanoTime() - began;
     }
 
-    Connectivity connectivity() {
+    @Override
+    public Connectivity connectivity() {
         return connectivity;
     }
 
-    LiveLedger ledger() {
+    @Override
+    public LiveLedger ledger() {
         return ledger;
     }
 
-    V3Folder history() {
+    @Override
+    public V3Folder history() {
         return history;
     }
 
-    Admissions admissions() {
-        return new Admissions(this);
-    }
-
-    StewardPolicy policy() {
+    @Override
+    public StewardPolicy policy() {
         return policy;
     }
 
-    /** Empty unless the node was imported. */
-    Optional<PastMoney> past() {
+    @Override
+    public Optional<PastMoney> past() {
         return past;
     }
 
-    /** Empty unless the node lacks its base. */
-    Optional<BaseWatch> baseWatch() {
+    @Override
+    public Optional<BaseWatch> baseWatch() {
         return baseWatch;
     }
 
-    /** @throws NodeRefusedException starting with the outcome, if the node lacks its base */
-    void requireLedger(String outcome) {
-        baseWatch.ifPresent(watch -> {
-            throw new NodeRefusedException(outcome + ", because " + watch.warning());
-        });
-    }
-
-    /** Empty unless the node has a base. */
-    Optional<V3Migration> migration() {
+    @Override
+    public Optional<V3Migration> migration() {
         return migration;
     }
 
-    NeighbourTerms neighbourTerms() {
+    @Override
+    public NeighbourTerms neighbourTerms() {
         return neighbourTerms;
     }
 
-    /** Looks for a peer, and keeps it as a neighbour. */
-    void call(PeerId other) {
-        Company.call(mesh, other);
-    }
-
-    /** What the owner calls the peers. */
-    PeerNames names() {
+    @Override
+    public PeerNames names() {
         return names;
     }
 
-    NameExchange nameExchange() {
+    @Override
+    public NameExchange nameExchange() {
         return nameExchange;
     }
 
-    NetworkAccess access() {
+    @Override
+    public NetworkAccess access() {
         return access;
     }
 
-    /** False until the neighbours have confirmed the computer's clock. */
-    boolean guardsClock() {
+    @Override
+    public boolean guardsClock() {
         return clock.guards();
     }
 
-    /** By how much most neighbours' clocks are ahead of the computer's, if it is known. */
-    OptionalLong clockOffsetNanos() {
+    @Override
+    public OptionalLong clockOffsetNanos() {
         return clocks.offsetNanos();
     }
 
-    List<PeerId> connected() {
-        return neighbours.connected();
-    }
-
-    boolean isConnected(PeerId other) {
-        return neighbours.areConnected(other);
-    }
-
-    Neighbours neighbours() {
+    @Override
+    public Neighbours neighbours() {
         return neighbours;
     }
 
-    /** All of whom the node has heard, neighbours or not. */
-    List<PeerId> members() {
+    @Override
+    public List<PeerId> members() {
         return await(mesh.members());
     }
 
-    /** How the mesh is now. */
+    @Override
     public MeshStatus meshStatus() {
         return await(mesh.status());
     }
 
-    Map<PeerId, String> peerVersions() {
-        return PeerVersions.ask(mesh, neighbours.connected());
-    }
-
-    /** @throws NodeRefusedException if the peer has no room for it */
-    void command(Input.Command input) {
-        if (!peer.command(input)) {
-            throw new NodeRefusedException("the node is too busy to take a command; try again in a moment");
-        }
-    }
-
-    /** Looks at the peer between two inputs. */
+    @Override
     public <T> T look(Function<Peer, T> question) {
         return await(peer.look(question));
     }
@@ -508,27 +496,24 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads the configuration again and takes what a running node can take of it.
-     *
-     * @return the keys that need a restart
-     * @throws InvalidConfigException if it cannot be read, or asks for VMs that cannot run here; nothing changes then
-     */
+    @Override
     public List<String> reload() {
         return settings.reload(this, office);
     }
 
-    ImageProgress imageProgress() {
+    @Override
+    public ImageProgress imageProgress() {
         return office.hosting().imageProgress();
     }
 
     /** Lets {@link #awaitEnd} return. */
+    @Override
     public void stop() {
         ended.stop();
     }
 
-    /** The same, and asks whoever runs the node to start it again. */
-    void restart() {
+    @Override
+    public void restart() {
         restarts = !ended.isDone();
         ended.stop();
     }

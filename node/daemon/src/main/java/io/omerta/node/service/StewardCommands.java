@@ -15,11 +15,11 @@ final class StewardCommands {
     private static final String NOT_EXPELLED = "nobody was expelled";
     private static final String NOT_HANDED_OVER = "nothing was handed over";
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NodeMembers members;
     private final PeerLookup lookup;
 
-    StewardCommands(RunningNode node) {
+    StewardCommands(LocalMember node) {
         this.node = node;
         this.members = new NodeMembers(node);
         this.lookup = new PeerLookup(node);

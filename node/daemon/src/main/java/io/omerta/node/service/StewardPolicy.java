@@ -31,7 +31,7 @@ final class StewardPolicy {
 
     private record Turn(long day, Optional<MonetaryPolicy> bounds) {}
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NodeMembers members;
     private final EventLog log;
     private final Approvals approvals;
@@ -39,7 +39,7 @@ final class StewardPolicy {
     /** The last one in which nothing was left to do. */
     private @Nullable Turn done;
 
-    StewardPolicy(RunningNode node, EventLog log) {
+    StewardPolicy(LocalMember node, EventLog log) {
         this.node = node;
         this.members = new NodeMembers(node);
         this.log = log;

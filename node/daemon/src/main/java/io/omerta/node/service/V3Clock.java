@@ -10,7 +10,7 @@ final class V3Clock {
     private V3Clock() {}
 
     /** A neighbour's handshake would have failed, or its answer will show a clock that is wrong. */
-    static Optional<String> doubt(RunningNode node) {
+    static Optional<String> doubt(AccountHolder node) {
         if (node.guardsClock() || !node.connected().isEmpty()) {
             return Optional.empty();
         }
@@ -22,7 +22,7 @@ final class V3Clock {
     }
 
     /** 0 if the account's last entry has no date. */
-    private static long lastPaidMillis(LedgerNode ledger, RunningNode node) {
+    private static long lastPaidMillis(LedgerNode ledger, AccountHolder node) {
         Hash head = ledger.history().ledger().head(node.peerId());
         return head == null ? 0 : ledger.archive().statement(head).claimedMillis();
     }

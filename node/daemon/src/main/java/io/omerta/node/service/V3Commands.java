@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 
 /** The owner's requests that the ledger answers. */
 final class V3Commands {
-    private static final Map<Class<? extends Request>, BiFunction<RunningNode, Request, JsonNode>> ANSWERS =
+    private static final Map<Class<? extends Request>, BiFunction<AdministeredNode, Request, JsonNode>> ANSWERS =
             Map.ofEntries(
                     on(LedgerRequests.Pay.class, (node, request) -> new V3Payments(node).pay(request)),
                     on(
@@ -27,8 +27,8 @@ final class V3Commands {
 
     private V3Commands() {}
 
-    private static <R extends Request> Map.Entry<Class<R>, BiFunction<RunningNode, Request, JsonNode>> on(
-            Class<R> type, BiFunction<RunningNode, R, JsonNode> answer) {
+    private static <R extends Request> Map.Entry<Class<R>, BiFunction<AdministeredNode, Request, JsonNode>> on(
+            Class<R> type, BiFunction<AdministeredNode, R, JsonNode> answer) {
         return Map.entry(type, (node, request) -> answer.apply(node, type.cast(request)));
     }
 
@@ -36,7 +36,7 @@ final class V3Commands {
         return ANSWERS.keySet();
     }
 
-    static JsonNode answer(RunningNode node, Request request) {
+    static JsonNode answer(AdministeredNode node, Request request) {
         return Objects.requireNonNull(ANSWERS.get(request.getClass())).apply(node, request);
     }
 }

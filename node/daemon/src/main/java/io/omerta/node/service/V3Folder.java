@@ -4,6 +4,8 @@ import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.JointJournal;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
@@ -18,15 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens what a node keeps besides its journal, repairs it, and makes the two agree. */
 final class V3Folder {
-    private final RunningNode.Start start;
     private final NodeFolder folder;
+    private final HostClock clock;
+    private final EventLog log;
     private final StoreFolders folders;
     private @Nullable DiskStore store;
     private volatile @Nullable String repair;
 
-    V3Folder(RunningNode.Start start) {
-        this.start = start;
-        this.folder = start.folder();
+    V3Folder(NodeFolder folder, HostClock clock, EventLog log) {
+        this.folder = folder;
+        this.clock = clock;
+        this.log = log;
         this.folders = new StoreFolders(folder.root());
     }
 
@@ -51,11 +55,11 @@ final class V3Folder {
         JointJournal.complete(own, journal, isCopy);
         if (isCopy) {
             if (repair == null) {
-                start.log().warn("this folder was copied or restored: the node fetches what it has missed");
+                log.warn("this folder was copied or restored: the node fetches what it has missed");
             }
             LedgerSetup.markRestored(own);
             own.commit();
-            journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
+            journal.replace(RestoredJournal.afterGap(self.apart(), clock.wallNanos(), journal.readAll()));
         }
         folder.origin().settleWithHistory();
     }
@@ -74,11 +78,11 @@ final class V3Folder {
         }
         folder.origin().doubt();
         Optional<String> damage = folders.damage();
-        NodeHistory.Rebuilt rebuilt = history.rebuild(start.clock().wallNanos() / 1_000_000, start.log()::info);
+        NodeHistory.Rebuilt rebuilt = history.rebuild(clock.wallNanos() / 1_000_000, log::info);
         folders.endRebuild();
         damage.map(what -> repairText(what, rebuilt)).ifPresent(text -> {
             repair = text;
-            start.log().warn(text);
+            log.warn(text);
         });
         return history.open();
     }

@@ -19,9 +19,9 @@ import java.util.function.ToIntFunction;
 final class V3Metrics implements MultiCollector {
     private static final long PATIENCE_SECONDS = 3;
 
-    private final RunningNode node;
+    private final LocalMember node;
 
-    V3Metrics(RunningNode node) {
+    V3Metrics(LocalMember node) {
         this.node = node;
     }
 

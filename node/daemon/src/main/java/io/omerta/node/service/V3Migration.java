@@ -32,7 +32,7 @@ final class V3Migration {
     /** Of one command. */
     private static final int BATCH_BYTES = 256 << 10;
 
-    private final RunningNode node;
+    private final MigratingNode node;
     private final LiveLedger ledger;
     private final BaseDocument base;
     private final Carried carried;
@@ -42,7 +42,7 @@ final class V3Migration {
     private Optional<Hash> digest = Optional.empty();
 
     /** Empty unless the node has a base. */
-    static Optional<V3Migration> begin(RunningNode node) {
+    static Optional<V3Migration> begin(MigratingNode node) {
         NetworkTerms terms = node.peer().terms();
         Optional<V3Migration> migration = terms.network().baseId().map(base -> new V3Migration(node, base));
         migration.ifPresent(V3Migration::keepOwnersLimits);
@@ -50,7 +50,7 @@ final class V3Migration {
         return migration;
     }
 
-    private V3Migration(RunningNode node, Hash id) {
+    private V3Migration(MigratingNode node, Hash id) {
         MigrationFiles files = new MigrationFiles(node.folder());
         this.node = node;
         this.ledger = node.ledger();
@@ -114,7 +114,7 @@ final class V3Migration {
 
     // ---- The owner's command
 
-    static ObjectNode answer(RunningNode node, LedgerRequests.Migrate request) {
+    static ObjectNode answer(MigratingNode node, LedgerRequests.Migrate request) {
         String settlement = request.settle();
         if (node.baseWatch().isPresent()) {
             return node.baseWatch().get().answer(request);

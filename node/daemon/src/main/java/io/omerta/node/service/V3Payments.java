@@ -27,10 +27,10 @@ final class V3Payments {
     private static final String SESSION = "[0-9a-f]{64}";
     private static final String NOT_PAID = "nothing was paid: ";
 
-    private final RunningNode node;
+    private final AccountHolder node;
     private final LiveLedger ledger;
 
-    V3Payments(RunningNode node) {
+    V3Payments(AccountHolder node) {
         this.node = node;
         this.ledger = node.ledger();
     }

@@ -18,9 +18,9 @@ final class V3Restore {
     private static final int POLLS = 50;
     private static final long POLL_NANOS = 100_000_000;
 
-    private final RunningNode node;
+    private final AccountHolder node;
 
-    V3Restore(RunningNode node) {
+    V3Restore(AccountHolder node) {
         this.node = node;
     }
 

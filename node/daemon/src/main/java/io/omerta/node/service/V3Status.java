@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 
 /** The ledger in {@code status}. */
 final class V3Status {
-    private final RunningNode node;
+    private final LocalMember node;
 
-    V3Status(RunningNode node) {
+    V3Status(LocalMember node) {
         this.node = node;
     }
 
     /** None without a base, or while the node is out of the network: nobody sends it what a term names. */
-    static List<StatusLine> lines(RunningNode node) {
-        return node.baseWatch().isPresent() || node.access().get().isOut()
+    static List<StatusLine> lines(LocalMember node) {
+        return node.awaitsBase() || node.access().get().isOut()
                 ? List.of()
                 : new V3Status(node).text().lines();
     }
@@ -49,7 +49,7 @@ final class V3Status {
         Membership list = new NodeMembers(node).membership();
         long ownMicros = new V3Supply(node).receivedMicros(node.peerId());
         status.put("protocol", "v3");
-        if (list.number() > 0 && node.baseWatch().isEmpty()) {
+        if (list.number() > 0 && !node.awaitsBase()) {
             status.put(
                     "grant",
                     Amount.text(list.grantMicros()) + " credits; "

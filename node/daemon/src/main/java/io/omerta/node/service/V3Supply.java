@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /** The answers of {@code supply}: the grants, from which all money comes. */
 final class V3Supply {
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NodeMembers members;
     private final LiveLedger ledger;
 
-    V3Supply(RunningNode node) {
+    V3Supply(LocalMember node) {
         this.node = node;
         this.members = new NodeMembers(node);
         this.ledger = node.ledger();

@@ -40,9 +40,9 @@ final class V3Wallet {
     /** @param trusted with the trust that admission grants */
     private record Limit(Wallet.Trusted trusted, boolean isByAdmission, boolean isByOwner) {}
 
-    private final RunningNode node;
+    private final AccountHolder node;
 
-    V3Wallet(RunningNode node) {
+    V3Wallet(AccountHolder node) {
         this.node = node;
     }
 
@@ -74,8 +74,8 @@ final class V3Wallet {
                 .put("at_risk_credits", Amount.text(limit.trusted().atRiskMicros()))
                 .put("connected", node.isConnected(limit.trusted().peer()))
                 .put("why", why(limit)));
-        node.baseWatch().ifPresent(watch -> node.past()
-                .ifPresent(past -> putImported(past, answer.put("note", watch.warning()))));
+        node.baseWarning().ifPresent(warning -> node.past()
+                .ifPresent(past -> putImported(past, answer.put("note", warning))));
         return answer;
     }
 

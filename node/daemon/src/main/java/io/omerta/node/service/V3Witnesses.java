@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 final class V3Witnesses {
     private static final String UNCHANGED = "the witnesses are unchanged";
 
-    private final RunningNode node;
+    private final LocalMember node;
     private final NodeMembers members;
     private final LiveLedger ledger;
 
-    V3Witnesses(RunningNode node) {
+    V3Witnesses(LocalMember node) {
         this.node = node;
         this.members = new NodeMembers(node);
         this.ledger = node.ledger();

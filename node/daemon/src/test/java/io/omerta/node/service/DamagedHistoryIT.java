@@ -309,7 +309,7 @@ class DamagedHistoryIT {
 
         String why = assertThrows(
                         NodeRefusedException.class,
-                        () -> history.recompute(() -> NodeExamination.DISK_BYTES_MIN, 0, step -> {}))
+                        () -> history.recompute(() -> NodeFolder.DISK_BYTES_MIN, 0, step -> {}))
                 .getMessage();
 
         assertTrue(why.contains("needs 17 MiB free") && why.contains("has 16 MiB"), why);

@@ -54,12 +54,12 @@ class V3NetworkIT {
             NodeConfig config = NodeConfig.read(folder.config());
 
             for (String name : List.of("recording", "recording.earlier")) {
-                Replay.Result result = folder.replay(folder.root().resolve(name), config, null);
+                Replay.Result result = new FolderReplay(folder).run(folder.root().resolve(name), config, null);
                 assertNull(result.difference());
                 assertTrue(result.steps() > 3, name);
             }
             Path alone = Files.copy(folder.recording(), root.resolve("alone"));
-            assertTrue(assertThrows(NodeRefusedException.class, () -> folder.replay(alone, config, null))
+            assertTrue(assertThrows(NodeRefusedException.class, () -> new FolderReplay(folder).run(alone, config, null))
                     .getMessage()
                     .contains("alone.ledger"));
         }
