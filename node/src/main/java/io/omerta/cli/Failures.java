@@ -7,8 +7,8 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.rent.VmLostException;
-import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.store.JournalException;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.execute.FailedRun;
@@ -161,8 +161,9 @@ final class Failures {
 
     /** Picocli suggests any command that shares two letters, such as "expel" for "help". */
     private static Optional<String> nearestCommand(String argument, Set<String> names) {
-        return NearestMatch.of(argument, names).or(() -> names.stream()
-                .filter(name -> !argument.isEmpty() && name.startsWith(argument))
-                .findFirst());
+        return NearestMatch.of(argument, names)
+                .or(() -> names.stream()
+                        .filter(name -> !argument.isEmpty() && name.startsWith(argument))
+                        .findFirst());
     }
 }

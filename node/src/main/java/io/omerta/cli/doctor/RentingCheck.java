@@ -1,6 +1,7 @@
 package io.omerta.cli.doctor;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.machine.DefaultImage;
 import io.omerta.node.machine.Emulation;
 import io.omerta.node.machine.GuestTrial;
@@ -11,7 +12,6 @@ import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.Scopes;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -6,8 +6,8 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.api.VmRequests;
+import io.omerta.node.folder.PeerNames;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.PeerNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -68,9 +68,11 @@ final class MachineListCommand implements Callable<Integer> {
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         for (JsonNode machine : machines) {
             MachineTraffic.lines(machine).forEach(terminal.out()::println);
-            machine.path("forwarded_ports").properties().forEach(port -> terminal.out()
-                    .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
-                            + machine.path("id").asText()));
+            machine.path("forwarded_ports")
+                    .properties()
+                    .forEach(port -> terminal.out()
+                            .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
+                                    + machine.path("id").asText()));
             RenewalNotice.of(machine).ifPresent(terminal.out()::println);
             MachineSilence.notice(machine).ifPresent(terminal.out()::println);
             MachineSilence.of(machine).ifPresent(terminal.out()::println);

@@ -6,7 +6,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.api.VmRequests;
-import io.omerta.node.service.PeerNames;
+import io.omerta.node.folder.PeerNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

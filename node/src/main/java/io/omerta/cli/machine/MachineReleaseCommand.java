@@ -4,7 +4,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.VmRequests;
-import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.ops.NodeRefusedException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

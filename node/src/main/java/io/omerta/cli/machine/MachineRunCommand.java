@@ -6,7 +6,7 @@ import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.api.VmRequests.Rent;
-import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

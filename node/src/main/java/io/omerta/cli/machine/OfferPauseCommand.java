@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.service.OfferSwitch;
+import io.omerta.node.market.OfferSwitch;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;

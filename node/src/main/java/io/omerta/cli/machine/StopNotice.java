@@ -2,10 +2,10 @@ package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.api.VmRequests;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.NodeFolder;
-import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,10 +4,10 @@ import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.Addresses;
-import io.omerta.node.service.ConnectionFinding;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.neighbours.ConnectionFinding;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package io.omerta.cli.node;
 
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.LedgerRequests;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 
 /** Says what a forced term can undo before the node signs it. */
 final class ForceWarning {

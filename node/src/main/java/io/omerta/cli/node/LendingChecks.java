@@ -2,9 +2,9 @@ package io.omerta.cli.node;
 
 import io.omerta.cli.doctor.MachineCheck;
 import io.omerta.cli.doctor.MachineCheck.Status;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.machine.MachineTrial;
 import io.omerta.node.machine.QemuCheck;
-import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.service.NodeBackup;
+import io.omerta.node.maintenance.NodeBackup;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

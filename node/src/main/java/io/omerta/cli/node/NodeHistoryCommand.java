@@ -4,7 +4,7 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.service.FolderHistory;
+import io.omerta.node.maintenance.FolderHistory;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -6,9 +6,9 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.FolderReplay;
 import io.omerta.node.recording.Replay;
-import io.omerta.node.service.FolderReplay;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.peer.PeerObserver;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -42,12 +42,13 @@ final class NodeReplayCommand implements Callable<Integer> {
         Replay.Result result;
         try (ProgressLine line = new ProgressLine(terminal)) {
             Runnable progress = ShownProgress.ofInputs(line, "");
-            result = new FolderReplay(folder).run(
-                    recording == null ? folder.recording() : recording,
-                    NodeConfig.read(folder.config()),
-                    node.passphrase(),
-                    PeerObserver.none(),
-                    nowNanos -> progress.run());
+            result = new FolderReplay(folder)
+                    .run(
+                            recording == null ? folder.recording() : recording,
+                            NodeConfig.read(folder.config()),
+                            node.passphrase(),
+                            PeerObserver.none(),
+                            nowNanos -> progress.run());
         }
         if (result.difference() == null && result.steps() == 0) {
             terminal.out()

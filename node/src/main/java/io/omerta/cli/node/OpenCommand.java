@@ -5,7 +5,7 @@ import io.omerta.cli.process.DesktopNotice;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.omerta.cli.options;
 
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,7 @@
 package io.omerta.cli.options;
 
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.protocol.text.Utf8;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.omerta.cli.soak;
 
-import io.omerta.node.service.FolderHistory;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.FolderHistory;
 import io.omerta.protocol.peer.v3.StoredHistory;
 import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.v3.ledger.Account;

@@ -1,7 +1,7 @@
 package io.omerta.cli.soak;
 
 import io.omerta.node.devnet.Devnet;
-import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.ops.NodeRefusedException;
 import java.util.Objects;
 
 /** A node has ended without being asked to, or does not start. */

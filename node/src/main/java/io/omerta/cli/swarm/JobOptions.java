@@ -9,7 +9,7 @@ import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobPolicy;
 import io.omerta.node.api.JobRequests.Sources;
 import io.omerta.node.api.TaskPlan;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;

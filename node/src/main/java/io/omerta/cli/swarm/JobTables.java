@@ -1,7 +1,7 @@
 package io.omerta.cli.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.service.PeerNames;
+import io.omerta.node.folder.PeerNames;
 import io.omerta.node.swarm.TaskTable;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

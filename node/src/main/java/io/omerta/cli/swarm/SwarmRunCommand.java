@@ -9,7 +9,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.Binding;
 import io.omerta.node.api.JobRequests;
 import io.omerta.node.api.JobRequests.SubmitJob;
-import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.ops.NodeRefusedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

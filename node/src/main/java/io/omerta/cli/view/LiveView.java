@@ -4,9 +4,9 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.FolderReplay;
 import io.omerta.node.recording.Replay;
-import io.omerta.node.service.FolderReplay;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
@@ -111,8 +111,8 @@ final class LiveView {
         peers.add(folder.peerId(passphrase));
         Watcher watcher = new Watcher(node);
         Runnable progress = ShownProgress.ofInputs(line, "node " + (node + 1) + " of " + folders.size() + ": ");
-        Replay.Result result =
-                new FolderReplay(folder).run(folder.recording(), NodeConfig.read(folder.config()), passphrase, watcher, now -> {
+        Replay.Result result = new FolderReplay(folder)
+                .run(folder.recording(), NodeConfig.read(folder.config()), passphrase, watcher, now -> {
                     watcher.nowNanos = now;
                     progress.run();
                 });

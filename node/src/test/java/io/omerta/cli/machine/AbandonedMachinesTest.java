@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.node.devnet.Devnet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.rent.consumer.RentingSteps;
-import io.omerta.node.service.NodeFolder;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;

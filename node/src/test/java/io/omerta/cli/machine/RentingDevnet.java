@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.devnet.Devnet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.Languages;
-import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

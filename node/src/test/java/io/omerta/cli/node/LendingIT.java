@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.account.Earnings;
+import io.omerta.node.admin.Lending;
 import io.omerta.node.config.InvalidFieldsException;
 import io.omerta.node.machine.Guests;
-import io.omerta.node.service.Earnings;
-import io.omerta.node.service.Lending;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +71,12 @@ class LendingIT {
         String said = command.inputReader().lines().toList().toString();
         assertEquals(0, command.waitFor(), said);
         network.machine("ann", "release", id).succeeded();
-        network.await("the rental is over", () -> Stream.of("ann", "bob")
-                .map(name -> earnings(name).at("/rentals/0"))
-                .allMatch(rental -> rental.path("vm").asText().equals(id)
-                        && !rental.path("running").asBoolean()));
+        network.await(
+                "the rental is over",
+                () -> Stream.of("ann", "bob")
+                        .map(name -> earnings(name).at("/rentals/0"))
+                        .allMatch(rental -> rental.path("vm").asText().equals(id)
+                                && !rental.path("running").asBoolean()));
     }
 
     @Test

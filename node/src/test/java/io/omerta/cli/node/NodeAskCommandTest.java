@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.api.NodeRequests;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.node.store.FileJournal;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.omerta.cli.node;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionCommand;

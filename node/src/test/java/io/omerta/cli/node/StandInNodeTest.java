@@ -10,7 +10,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.StandInServer;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -56,11 +56,9 @@ class StandInNodeTest {
             Files.writeString(results.resolve(task + ".out"), "of " + task + "\n");
             Files.writeString(results.resolve(task + ".err"), "");
         }
-        JsonNode answer = JSON.readTree(
-                """
+        JsonNode answer = JSON.readTree("""
                 {"done": {"id": "abc", "state": "ended", "tasks": 4, "results": "%s", "lines": ["the sum is used up"],
-                 "ends": [{"task": 3}, {"task": 1, "given_up": true}, {"task": 2}]}}"""
-                        .formatted(results));
+                 "ends": [{"task": 3}, {"task": 1, "given_up": true}, {"task": 2}]}}""".formatted(results));
         return StandInServer.ofLines(folder.machineSocket(), request -> {
             order.compareAndSet(null, request);
             return answer;

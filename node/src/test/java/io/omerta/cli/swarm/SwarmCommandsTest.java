@@ -14,7 +14,7 @@ import io.omerta.node.api.JobPolicy;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.StandInServer;
 import io.omerta.node.api.TaskPlan;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,14 +61,11 @@ class SwarmCommandsTest {
         for (String name : List.of("0.out", "0.err", "0/a", "logs/0.1.out", "logs/1.2.out", "logs/1.10.out")) {
             write("results/" + name, name + "\n");
         }
-        answer = new JsonMapper()
-                .readTree(
-                        """
+        answer = new JsonMapper().readTree("""
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
      "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"]}, "stopped_because": "the limit is spent",
      "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
-     "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
-                                .formatted(folder));
+     "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}""".formatted(folder));
         node = StandInServer.ofLines(new NodeFolder(folder.resolve("node")).machineSocket(), request -> {
             requests.add(request);
             return answer;
@@ -135,14 +132,9 @@ class SwarmCommandsTest {
     void aRetrySendsOnlyWhatIsGiven() throws IOException {
         write("job.yaml", "task_time: 1min\nout: got");
         run("swarm retry abc -f ~/job.yaml --memory 1GiB --from ann -- ./fixed");
-        assertEquals(
-                new JsonMapper()
-                        .readTree(
-                                """
+        assertEquals(new JsonMapper().readTree("""
                 {"command": "job_retry", "id": "abc", "stored_inputs": false, "line": "./fixed", "plan": {"task_seconds": 60},
-                 "machine": {"memory_bytes": 1073741824, "from": ["ann"]}, "out": "%s/got"}"""
-                                        .formatted(folder)),
-                requests.get(1));
+                 "machine": {"memory_bytes": 1073741824, "from": ["ann"]}, "out": "%s/got"}""".formatted(folder)), requests.get(1));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.folder.StewardFile;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;

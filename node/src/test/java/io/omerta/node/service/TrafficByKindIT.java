@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.peer.Traffic;

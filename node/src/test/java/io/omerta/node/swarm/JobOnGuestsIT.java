@@ -10,12 +10,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.devnet.Devnet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,13 +138,10 @@ class JobOnGuestsIT {
         admit(1, 2, 3);
         await(() -> ask("offers").path("offers").size() == 3);
         String work = "seq $((OMERTA_TASK + $(cat $BASE))) | md5sum";
-        Path file = Files.writeString(
-                folder.resolve("job.yaml"),
-                """
+        Path file = Files.writeString(folder.resolve("job.yaml"), """
                 {run: '%s', setup: 'until [ -s $BASE ]; do sleep 2; done', env: {BASE: /tmp/base},
                  count: 9, verify: 0.2, out: got, machines: 3, memory: 192MiB, allow: none, time: 15min, sum: 10}
-                """
-                        .formatted(work));
+                """.formatted(work));
         Transcript said = Transcript.ofFiles();
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> Omerta.run(
                 said.terminal(), "swarm", "run", "--data", nodes.get(0).root().toString(), "-f", file.toString()));
@@ -215,9 +212,7 @@ class JobOnGuestsIT {
     /** The task saves its state only when it is signalled. */
     @Test
     void aPauseEndsTheVmWithinItsNoticeAndCostsNoStep() throws Exception {
-        Interruption seen = interrupt(
-                "1h",
-                """
+        Interruption seen = interrupt("1h", """
                 step=$(cat state/step || echo 0)
                 last=$((step == 0 ? 9999 : step + 3))
                 trap 'last=0' TERM
@@ -235,9 +230,7 @@ class JobOnGuestsIT {
 
     @Test
     void aTaskThatIgnoresTheSignalIsKilledAndGoesOnFromItsFiles() throws Exception {
-        Interruption seen = interrupt(
-                "1h",
-                """
+        Interruption seen = interrupt("1h", """
                 ! cat state/old || exit 0
                 trap '' TERM
                 echo kept >state/old
@@ -250,9 +243,7 @@ class JobOnGuestsIT {
 
     @Test
     void aCheckpointTooLargeForTheNoticeLeavesTheOneBefore() throws Exception {
-        Interruption seen = interrupt(
-                "1s",
-                """
+        Interruption seen = interrupt("1s", """
                 ! cat state/old || { ls state; exit 0; }
                 trap 'dd of=large bs=1M seek=900 count=0; mv large state; echo torn >state/old; exit' TERM
                 echo kept >state/old
@@ -277,13 +268,10 @@ class JobOnGuestsIT {
     private Interruption interrupt(String checkpointEvery, String script) throws Exception {
         found(3);
         Files.writeString(folder.resolve("task.sh"), "mkdir -p state\n" + script);
-        Path file = Files.writeString(
-                folder.resolve("job.yaml"),
-                """
+        Path file = Files.writeString(folder.resolve("job.yaml"), """
                 {run: sh task.sh, count: 1, in: task.sh, checkpoint: state, checkpoint_every: %s, tries: 1, queue: true,
                  memory: 192MiB, allow: none, time: 15min}
-                """
-                        .formatted(checkpointEvery));
+                """.formatted(checkpointEvery));
         start(0);
         start(1);
         admit(1);
@@ -363,13 +351,10 @@ class JobOnGuestsIT {
 
     /** All UDP payload of the consumer while a job checks its input. */
     private long bytesSentByJob(int port, String keys, String sum, String line) throws Exception {
-        Path file = Files.writeString(
-                folder.resolve("job.yaml"),
-                """
+        Path file = Files.writeString(folder.resolve("job.yaml"), """
                 {run: '[ ! -d /scratch ] || grep -q /scratch /proc/mounts && md5sum <data/a', count: 1, in: data,
                  cache_inputs: true, memory: 512MiB, allow: none, time: 15min%s}
-                """
-                        .formatted(keys));
+                """.formatted(keys));
         long before = bytesSent(port);
         Transcript said = Transcript.ofFiles();
         int exit = Omerta.run(
@@ -412,9 +397,8 @@ class JobOnGuestsIT {
     @Test
     void twentyTasksEqualALocalRunThoughAProviderAndTheConsumerAreKilled() throws Exception {
         found(3);
-        Path file = Files.writeString(
-                ChecksumWork.write(folder.resolve("project")).resolve("job.yaml"),
-                """
+        Path file =
+                Files.writeString(ChecksumWork.write(folder.resolve("project")).resolve("job.yaml"), """
     {run: ./ready, setup: cp work ready, count: 20, in: ., output: out/*, out: ../got, env: {HOLD: 7},
      checkpoint: state, checkpoint_every: 5s, task_time: 15min, machines: 1, memory: 192MiB, allow: none, time: 4min, sum: 5}
     """);

@@ -17,8 +17,8 @@ import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.StandInServer;
 import io.omerta.node.api.TaskPlan;
 import io.omerta.node.api.VmRequests.Rent;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.rent.RentedMachines;
-import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,10 +73,12 @@ class SweepJobIT {
                 .put("has_outputs", true)
                 .put("results", job.results().toString())
                 .putArray("ends");
-        job.view(0, 0).ends().forEach(end -> ends.addObject()
-                .put("task", end.task())
-                .put("exit_code", end.exitCode())
-                .put("problem", end.problem()));
+        job.view(0, 0)
+                .ends()
+                .forEach(end -> ends.addObject()
+                        .put("task", end.task())
+                        .put("exit_code", end.exitCode())
+                        .put("problem", end.problem()));
         return answer;
     }
 

@@ -1,8 +1,8 @@
 package io.omerta.node.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.wallet.Amount;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.host.HostListener;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.store.JournalException;
 import io.omerta.protocol.host.Rejection;
 import io.prometheus.metrics.core.metrics.Counter;

@@ -1,6 +1,8 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.admin.AdministeredNode;
+import io.omerta.node.admin.NodeAdmin;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.Routes;
 import io.omerta.node.config.ConfigKey;
@@ -8,13 +10,45 @@ import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.earnings.EarningsFile;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.folder.PeerNames;
 import io.omerta.node.host.GuardedClock;
 import io.omerta.node.host.HostClock;
+import io.omerta.node.host.Recurring;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.ledger.FolderFiles;
+import io.omerta.node.ledger.IdleWatch;
+import io.omerta.node.ledger.JournalCare;
+import io.omerta.node.ledger.JournalOwner;
+import io.omerta.node.ledger.LedgerWatch;
+import io.omerta.node.ledger.PeerSetup;
+import io.omerta.node.ledger.V3Folder;
 import io.omerta.node.link.LinkListener;
+import io.omerta.node.market.ComplaintSharing;
+import io.omerta.node.market.LimitLog;
+import io.omerta.node.market.Providing;
+import io.omerta.node.membership.NameExchange;
+import io.omerta.node.membership.NetworkAccess;
+import io.omerta.node.membership.NodeMembers;
+import io.omerta.node.membership.StewardPolicy;
 import io.omerta.node.mesh.MeshStatus;
+import io.omerta.node.migration.BaseWatch;
+import io.omerta.node.migration.FolderImport;
+import io.omerta.node.migration.V3Migration;
+import io.omerta.node.monitoring.MarketStatus;
+import io.omerta.node.monitoring.NodeHttp;
+import io.omerta.node.monitoring.NodeMetrics;
+import io.omerta.node.monitoring.V3Metrics;
+import io.omerta.node.neighbours.Company;
+import io.omerta.node.neighbours.Connectivity;
+import io.omerta.node.neighbours.NeighbourClocks;
+import io.omerta.node.neighbours.NeighbourTerms;
+import io.omerta.node.neighbours.Neighbours;
+import io.omerta.node.neighbours.NodeSettings;
+import io.omerta.node.neighbours.PeerVersions;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
@@ -120,12 +154,7 @@ public final class RunningNode implements AdministeredNode, AutoCloseable {
             this.baseWatch = self.terms().awaitsBase() ? Optional.of(new BaseWatch(this, log)) : Optional.empty();
             history.open(file, self, this::opened);
             this.care = new JournalCare(
-                    file,
-                    this::ownPeer,
-                    config.get(ConfigKey.JOURNAL_BYTES),
-                    folder::freeBytes,
-                    clock,
-                    log);
+                    file, this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), folder::freeBytes, clock, log);
             care.makeRoom();
             this.office = opened(RentalServices.open(providing.setup(neighbours), book));
             opened(providing.watch(office, book, this::stop));

@@ -1,7 +1,7 @@
 /**
- * A node as a service: its data folder, everything that runs in it, and how it starts, reloads and stops.
+ * The life cycle of a node: opens its parts in order, reloads their configuration, and ends them.
  *
- * <p>Imports the other node packages, which do not import this one.
+ * <p>Imports those parts, which know the node only by the interfaces that {@code RunningNode} implements.
  */
 @NullMarked
 package io.omerta.node.service;

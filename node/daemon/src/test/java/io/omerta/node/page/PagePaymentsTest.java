@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.ops.NodeRefusedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

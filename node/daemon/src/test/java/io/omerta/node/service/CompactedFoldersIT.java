@@ -3,6 +3,8 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.account.V3Wallet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.peer.Peer;

@@ -6,11 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.admin.NodeAdmin;
 import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
+import io.omerta.node.maintenance.NodeExamination;
+import io.omerta.node.monitoring.MarketStatus;
+import io.omerta.node.monitoring.NodeHttp;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.peer.GracePeriod;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.database.CrashPoints;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.peer.Peer;

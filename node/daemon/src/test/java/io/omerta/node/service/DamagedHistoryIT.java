@@ -8,9 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.account.V3Restore;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.ledger.NodeHistory;
+import io.omerta.node.ledger.PeerSetup;
+import io.omerta.node.maintenance.FolderHistory;
+import io.omerta.node.maintenance.HistoryRepair;
+import io.omerta.node.maintenance.NodeExamination;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.store.Codec;

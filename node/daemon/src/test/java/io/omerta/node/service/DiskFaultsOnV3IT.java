@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.omerta.node.database.CrashPoints;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.ops.NodeRefusedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

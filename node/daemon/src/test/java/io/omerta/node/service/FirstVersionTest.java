@@ -4,6 +4,8 @@ import static io.omerta.node.service.StoredFolders.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.account.V3Wallet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.protocol.peer.Peer;

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.protocol.v3.exchange.Download;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.mesh.RawMember;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;

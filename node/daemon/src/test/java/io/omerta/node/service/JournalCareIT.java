@@ -5,10 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.account.V3Wallet;
+import io.omerta.node.admin.NodeAdmin;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
+import io.omerta.node.ledger.JournalCare;
+import io.omerta.node.ledger.PeerSetup;
+import io.omerta.node.maintenance.NodeBackup;
+import io.omerta.node.monitoring.NodeMetrics;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NoMachines;

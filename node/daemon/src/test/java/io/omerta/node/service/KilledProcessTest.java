@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -2,6 +2,8 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.ledger.PeerSetup;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;

@@ -2,7 +2,12 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.admin.NodeAdmin;
+import io.omerta.node.folder.GrantFile;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
+import io.omerta.node.monitoring.MarketStatus;
+import io.omerta.node.monitoring.NodeHttp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.admin.NodeAdmin;
 import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
+import io.omerta.node.maintenance.FolderHistory;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.store.ChainFile;
 import io.omerta.protocol.chain.Chain;
@@ -35,7 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Real nodes on loopback whose clock begins when their folders were stored. A node that switches is started again, as {@code omerta node start} does. */
-final class MovingNetwork implements AutoCloseable, HostClock {
+public final class MovingNetwork implements AutoCloseable, HostClock {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -45,7 +48,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     private final Map<String, PeerId> ids = new ConcurrentHashMap<>();
     private final Map<String, RunningNode> running = new LinkedHashMap<>();
 
-    MovingNetwork(Path root, Instant start) {
+    public MovingNetwork(Path root, Instant start) {
         this.root = root;
         this.offsetNanos = Duration.between(Instant.now(), start).toNanos();
     }
@@ -60,15 +63,15 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         return system.elapsedNanos();
     }
 
-    NodeFolder folder(String name) {
+    public NodeFolder folder(String name) {
         return new NodeFolder(root.resolve(name));
     }
 
-    PeerId id(String name) {
+    public PeerId id(String name) {
         return ids.computeIfAbsent(name, unknown -> folder(name).peerId(null));
     }
 
-    RunningNode node(String name) {
+    public RunningNode node(String name) {
         return running.get(name);
     }
 
@@ -83,23 +86,23 @@ final class MovingNetwork implements AutoCloseable, HostClock {
                 folder(name), config, null, this, new EventLog(System.err, LogLevel.ERROR, LogFormat.TEXT));
     }
 
-    void start(String... names) throws IOException {
+    public void start(String... names) throws IOException {
         for (String name : names) {
             running.put(name, RunningNode.start(setup(name)));
         }
     }
 
-    void stop(String... names) {
+    public void stop(String... names) {
         for (String name : names) {
             running.remove(name).close();
         }
     }
 
-    String invite(String inviter) {
+    public String invite(String inviter) {
         return ask(inviter, "invite").path("invite").asText();
     }
 
-    void join(String name, String inviter) throws Exception {
+    public void join(String name, String inviter) throws Exception {
         folder(name).joinNetwork(InviteLink.parse(invite(inviter), Instant.now()), null);
         // A new chain begins by the computer's clock, which may be ahead of this one.
         Files.delete(folder(name).chain());
@@ -116,7 +119,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     /** @param fields of the request, each name followed by its value */
-    JsonNode ask(String name, String command, Object... fields) {
+    public JsonNode ask(String name, String command, Object... fields) {
         ObjectNode request = JSON.createObjectNode().put("command", command);
         for (int i = 0; i < fields.length; i += 2) {
             request.set((String) fields[i], JSON.valueToTree(fields[i + 1]));
@@ -125,7 +128,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     /** Returns what was shown. */
-    JsonNode migrate(String steward) {
+    public JsonNode migrate(String steward) {
         JsonNode shown = ask(steward, "migrate");
         assertTrue(ask(steward, "migrate", "base", shown.path("base").asText())
                 .path("migrated")
@@ -137,24 +140,24 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         return !node(name).peer().terms().awaitsBase();
     }
 
-    void awaitSwitch(String... names) throws Exception {
+    public void awaitSwitch(String... names) throws Exception {
         for (String name : names) {
             await(name + " switches", () -> hasSwitched(name));
         }
     }
 
-    long balanceMicros(String at, String account) {
+    public long balanceMicros(String at, String account) {
         return node(at).ledger().read(own -> own.node().history().ledger().balanceMicros(id(account)));
     }
 
     /** Appoints a steward, and has running members follow it. */
-    void appoint(String steward, String... members) {
+    public void appoint(String steward, String... members) {
         ask(steward, "rekey");
         String invite = invite(steward);
         Stream.of(members).forEach(name -> ask(name, "rekey", "key", invite));
     }
 
-    List<String> statement(String name) {
+    public List<String> statement(String name) {
         List<String> lines = new ArrayList<>();
         try (FolderHistory history = FolderHistory.read(folder(name))) {
             assertTrue(history.printAccount(null, lines::add, () -> {}), lines::toString);
@@ -163,7 +166,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     /** The node's history, after the independent checker has computed the same balances from it. */
-    JsonNode checked(String name) throws IOException, InterruptedException {
+    public JsonNode checked(String name) throws IOException, InterruptedException {
         statement(name);
         return check(node(name), root.resolve(name + ".json"));
     }
@@ -187,11 +190,11 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         return JSON.readTree(export.toFile());
     }
 
-    String warnings(String name) {
+    public String warnings(String name) {
         return ask(name, "status").path("warnings").toString();
     }
 
-    void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
+    public void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertTrue(

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.page.OwnerPage;
@@ -36,8 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Jobs through the local API of a node that has met no peer since its start. */
 @Timeout(120)
 class PeerlessJobsIT {
-    private static final String JOB =
-            """
+    private static final String JOB = """
             'line': 'true', 'count': 2, 'machines': 1, 'tries': 3, 'policy': {'queue': true},
             'machine': {'image': 'small', 'cpus': 1, 'memory_bytes': 268435456, 'seconds': 600, 'from': ['lab']}""";
 

@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.session.NodeIdentity;
 

@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.admin.NodeAdmin;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
+import io.omerta.node.monitoring.MarketStatus;
+import io.omerta.node.monitoring.NodeHttp;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.JobFolder;
@@ -24,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs through the local API of a node that reaches no provider, and that has a running job of an earlier release. */
 class QueuedJobIT {
-    private static final String JOB =
-            """
+    private static final String JOB = """
             'line': 'true', 'count': 2, 'machines': 1, 'tries': 3,
             'machine': {'image': 'small', 'cpus': 1, 'memory_bytes': 268435456, 'seconds': 600, 'from': ['00112233aabbccdd']}""";
 

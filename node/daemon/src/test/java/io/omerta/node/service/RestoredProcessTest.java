@@ -3,6 +3,8 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.NodeBackup;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -75,9 +77,10 @@ class RestoredProcessTest {
     }
 
     private static List<Hash> payments(RunningNode at, PeerId of) {
-        return at.ledger().read(own -> own.node().history().ledger().chain(of, Long.MAX_VALUE).stream()
-                .map(item -> item.entry().origin().id())
-                .toList());
+        return at.ledger()
+                .read(own -> own.node().history().ledger().chain(of, Long.MAX_VALUE).stream()
+                        .map(item -> item.entry().origin().id())
+                        .toList());
     }
 
     private static NodeFolder copied(NodeFolder from, Way way, Path to) throws Exception {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.NodeBackup;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import java.io.IOException;
 import java.io.InputStream;

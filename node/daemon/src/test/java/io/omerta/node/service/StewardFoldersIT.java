@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.account.V3Wallet;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.maintenance.NodeBackup;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;

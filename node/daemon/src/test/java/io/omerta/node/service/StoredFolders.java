@@ -8,7 +8,9 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
+import io.omerta.node.maintenance.NodeExamination;
 import io.omerta.node.ops.EventLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,12 +28,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** Folders of nodes that earlier programs have written. */
-final class StoredFolders {
+public final class StoredFolders {
 
     private StoredFolders() {}
 
     /** @param name of the folder of resources that has them, with a page about them */
-    static void unpack(String name, Path to) throws IOException {
+    public static void unpack(String name, Path to) throws IOException {
         InputStream packed = Objects.requireNonNull(
                 StoredFolders.class.getResourceAsStream("/io/omerta/node/" + name + "/folders.zip"));
         try (ZipInputStream zip = new ZipInputStream(packed)) {

@@ -3,6 +3,8 @@ package io.omerta.node.service;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.folder.StewardFile;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
@@ -26,9 +28,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Members of one network on loopback, which meet within moments. */
-final class TestNodes {
-    private static final String CONFIG =
-            """
+public final class TestNodes {
+    private static final String CONFIG = """
             listen: {address: 127.0.0.1, port: 0}
             admin: {http: off}
             """;
@@ -38,19 +39,19 @@ final class TestNodes {
     private static final Appointment FIRST =
             new Appointment(KeyPair.ofPrivateKey(STEWARDS_KEY).peerId(), KEY.networkId());
 
-    static final NetworkTerms TERMS = NetworkTerms.created(FIRST, 500_000_000, GracePeriod.DEFAULT, Map.of());
+    public static final NetworkTerms TERMS = NetworkTerms.created(FIRST, 500_000_000, GracePeriod.DEFAULT, Map.of());
 
     private TestNodes() {}
 
     /** A member that is not admitted. The network's steward runs only if a test makes it. */
-    static NodeFolder made(Path root) throws IOException {
+    public static NodeFolder made(Path root) throws IOException {
         byte[] identity = new byte[KeyPair.PRIVATE_KEY_BYTES];
         new SecureRandom().nextBytes(identity);
         return made(root, identity);
     }
 
     /** The steward, which has its grant from its first start on. */
-    static NodeFolder steward(Path root) throws IOException {
+    public static NodeFolder steward(Path root) throws IOException {
         return made(root, STEWARDS_KEY);
     }
 
@@ -63,15 +64,15 @@ final class TestNodes {
         return folder;
     }
 
-    static void configure(NodeFolder folder) throws IOException {
+    public static void configure(NodeFolder folder) throws IOException {
         Files.writeString(folder.config(), CONFIG);
     }
 
-    static RunningNode start(NodeFolder folder) {
+    public static RunningNode start(NodeFolder folder) {
         return start(folder, HostClock.system());
     }
 
-    static RunningNode start(NodeFolder folder, HostClock clock) {
+    public static RunningNode start(NodeFolder folder, HostClock clock) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         return RunningNode.start(new RunningNode.Start(
                 folder,
@@ -82,14 +83,14 @@ final class TestNodes {
     }
 
     /** Without a limit: a test that waits so has a timeout. */
-    static void await(BooleanSupplier condition) throws InterruptedException {
+    public static void await(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             Thread.sleep(20);
         }
     }
 
     /** As others ask it. */
-    static BootstrapPeer address(RunningNode node) {
+    public static BootstrapPeer address(RunningNode node) {
         return new BootstrapPeer(node.peerId().toHex(), "127.0.0.1", node.port());
     }
 }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.SetClock;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.members.Appointment;

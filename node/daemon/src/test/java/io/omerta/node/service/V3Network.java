@@ -3,11 +3,13 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.admin.NodeAdmin;
 import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
@@ -24,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Real nodes of a protocol v3 network on loopback, in this process. A test that waits here needs a timeout. */
-final class V3Network implements AutoCloseable {
-    static final long GRANT_MICROS = 320_000_000;
+public final class V3Network implements AutoCloseable {
+    public static final long GRANT_MICROS = 320_000_000;
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -33,28 +35,28 @@ final class V3Network implements AutoCloseable {
     private final HostClock clock;
     private final Map<String, RunningNode> running = new LinkedHashMap<>();
 
-    V3Network(Path root) {
+    public V3Network(Path root) {
         this(root, HostClock.system());
     }
 
-    V3Network(Path root, HostClock clock) {
+    public V3Network(Path root, HostClock clock) {
         this.root = root;
         this.clock = clock;
     }
 
-    NodeFolder folder(String name) {
+    public NodeFolder folder(String name) {
         return new NodeFolder(root.resolve(name));
     }
 
     /** Founds the network, and starts its steward. */
-    RunningNode create(String name) throws IOException {
+    public RunningNode create(String name) throws IOException {
         folder(name).createNetwork(null, GRANT_MICROS, GracePeriod.DEFAULT);
         TestNodes.configure(folder(name));
         return start(name);
     }
 
     /** Makes a node by an invite of the oldest running one, without starting it. */
-    NodeFolder invited(String name) throws IOException {
+    public NodeFolder invited(String name) throws IOException {
         folder(name)
                 .joinNetwork(InviteLink.parse(invite(running.values().iterator().next()), Instant.now()), null);
         TestNodes.configure(folder(name));
@@ -75,7 +77,7 @@ final class V3Network implements AutoCloseable {
     }
 
     /** The same, and returns when the steward has admitted it and it has its grant. */
-    RunningNode admitted(String name) throws IOException, InterruptedException {
+    public RunningNode admitted(String name) throws IOException, InterruptedException {
         RunningNode node = join(name);
         RunningNode steward = steward();
         TestNodes.await(() -> steward.isConnected(node.peerId()));
@@ -92,7 +94,7 @@ final class V3Network implements AutoCloseable {
     }
 
     /** Starts the node of a folder, which asks all that run, since their ports may have changed. */
-    RunningNode start(String name) {
+    public RunningNode start(String name) {
         return start(name, clock);
     }
 
@@ -108,7 +110,7 @@ final class V3Network implements AutoCloseable {
         return node;
     }
 
-    void stop(RunningNode node) {
+    public void stop(RunningNode node) {
         running.values().remove(node);
         node.close();
     }
@@ -120,7 +122,7 @@ final class V3Network implements AutoCloseable {
     }
 
     /** @param fields of the request, each name followed by its value */
-    JsonNode ask(RunningNode node, String command, Object... fields) {
+    public JsonNode ask(RunningNode node, String command, Object... fields) {
         ObjectNode request = JSON.createObjectNode().put("command", command);
         for (int i = 0; i < fields.length; i += 2) {
             request.set((String) fields[i], JSON.valueToTree(fields[i + 1]));
@@ -138,7 +140,7 @@ final class V3Network implements AutoCloseable {
                 .toList();
     }
 
-    static Hash digest(RunningNode node) {
+    public static Hash digest(RunningNode node) {
         return node.ledger().read(ledger -> ledger.node().archive().digest());
     }
 
@@ -146,7 +148,7 @@ final class V3Network implements AutoCloseable {
         return at.ledger().read(ledger -> ledger.node().history().firm().counts(payment));
     }
 
-    static List<PeerId> witnesses(RunningNode at) {
+    public static List<PeerId> witnesses(RunningNode at) {
         return at.ledger().read(ledger -> ledger.node().history().members().witnesses());
     }
 
@@ -154,7 +156,7 @@ final class V3Network implements AutoCloseable {
         return at.ledger().read(ledger -> ledger.node().history().ledger().balanceMicros(account));
     }
 
-    void awaitBalance(RunningNode at, PeerId account, long micros) throws InterruptedException {
+    public void awaitBalance(RunningNode at, PeerId account, long micros) throws InterruptedException {
         TestNodes.await(() -> balanceMicros(at, account) == micros);
     }
 

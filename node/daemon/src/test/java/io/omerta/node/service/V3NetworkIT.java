@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.FolderReplay;
+import io.omerta.node.monitoring.V3Metrics;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.recording.Replay;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.session.SessionCommand;
@@ -54,7 +58,8 @@ class V3NetworkIT {
             NodeConfig config = NodeConfig.read(folder.config());
 
             for (String name : List.of("recording", "recording.earlier")) {
-                Replay.Result result = new FolderReplay(folder).run(folder.root().resolve(name), config, null);
+                Replay.Result result =
+                        new FolderReplay(folder).run(folder.root().resolve(name), config, null);
                 assertNull(result.difference());
                 assertTrue(result.steps() > 3, name);
             }

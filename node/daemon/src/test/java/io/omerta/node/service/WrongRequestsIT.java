@@ -15,6 +15,7 @@ import io.omerta.node.api.NodeRequests;
 import io.omerta.node.api.RawRequest;
 import io.omerta.node.api.Request;
 import io.omerta.node.api.VmRequests;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;

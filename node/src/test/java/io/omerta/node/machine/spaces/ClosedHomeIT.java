@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.portmap.Miniupnpd;
-import io.omerta.node.service.NodeFolder;
 import io.omerta.node.shell.ShellWord;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,9 +91,11 @@ class ClosedHomeIT {
                         "-c",
                         "exec 2>&1 </dev/null; " + script));
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Pattern.compile("started: process (\\d+)").matcher(output).results().forEach(match -> ProcessHandle.of(
-                        Long.parseLong(match.group(1)))
-                .ifPresent(nodes::add));
+        Pattern.compile("started: process (\\d+)")
+                .matcher(output)
+                .results()
+                .forEach(match ->
+                        ProcessHandle.of(Long.parseLong(match.group(1))).ifPresent(nodes::add));
         assertEquals(0, shell.waitFor(), line + "\n" + output);
         return output;
     }
