@@ -5,19 +5,20 @@ import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.folder.StewardFile;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.maintenance.FolderReplay;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
-import io.omerta.node.service.NodeFolder;
-import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
-import io.omerta.node.service.StewardFile;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -260,7 +261,7 @@ public final class Devnet implements AutoCloseable {
     /** Replays what a node has recorded, after it has stopped. */
     public Replay.Result replay(int node) {
         NodeFolder folder = folders.get(node);
-        return folder.replay(folder.recording(), NodeConfig.read(folder.config()), null);
+        return new FolderReplay(folder).run(folder.recording(), NodeConfig.read(folder.config()), null);
     }
 
     /** Stops one node, as its owner would. */

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.folder.NodeFolder;
+import io.omerta.node.maintenance.FolderReplay;
+import io.omerta.node.monitoring.V3Metrics;
+import io.omerta.node.ops.NodeRefusedException;
 import io.omerta.node.recording.Replay;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.session.SessionCommand;
@@ -54,12 +58,13 @@ class V3NetworkIT {
             NodeConfig config = NodeConfig.read(folder.config());
 
             for (String name : List.of("recording", "recording.earlier")) {
-                Replay.Result result = folder.replay(folder.root().resolve(name), config, null);
+                Replay.Result result =
+                        new FolderReplay(folder).run(folder.root().resolve(name), config, null);
                 assertNull(result.difference());
                 assertTrue(result.steps() > 3, name);
             }
             Path alone = Files.copy(folder.recording(), root.resolve("alone"));
-            assertTrue(assertThrows(NodeRefusedException.class, () -> folder.replay(alone, config, null))
+            assertTrue(assertThrows(NodeRefusedException.class, () -> new FolderReplay(folder).run(alone, config, null))
                     .getMessage()
                     .contains("alone.ledger"));
         }
