@@ -48,7 +48,7 @@ public final class TermsDifference {
     public static String twoBases(String subject, Hash other, Hash own) {
         return "the network was moved to protocol v3 twice: " + subject + " base " + name(other)
                 + ", and this node has " + name(own)
-                + ". No money moves between them. Agree on one; see \"Two bases\" in migrating.md";
+                + ". No money moves between them. Agree on one; see \"Two bases\" in upgrading.md";
     }
 
     public static String name(Hash base) {
