@@ -26,7 +26,7 @@ CODE_OR_LINK = re.compile(r"^```.*?^```|`[^`]*`|\]\((?![a-z]+:)(?P<file>[^)#\s]+
 ENTRY = re.compile(r"- \[(?P<title>[^]]+)\]\((?P<file>[^)#]+\.md)\)(: (?P<summary>.*))?")
 INLINE_TAG = re.compile(r"</?(a|code|em|strong)\b[^>]*>")
 # The search ranks the pages lower that are under these names in the contents.
-WEIGHTS = {"Scenario keys": 0.5}
+WEIGHTS = {"Scenario keys": 0.5, "Changelog": 0.5}
 
 # The files of npm packages that the site serves itself.
 LIBRARIES = {
