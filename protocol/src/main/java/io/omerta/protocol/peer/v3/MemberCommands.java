@@ -275,8 +275,12 @@ final class MemberCommands {
 
     /** Whether a term that is not forced might never begin, or would leave payments waiting. */
     boolean needsForce() {
+        return needsForce(sightings::isNeighbour);
+    }
+
+    boolean needsForce(Predicate<PeerId> isInReach) {
         History history = node.history();
-        List<PeerId> able = ableWitnesses();
+        List<PeerId> able = ableWitnesses(isInReach);
         List<PeerId> silent = office.silentWitnesses(clock.millis());
         List<PeerId> willing =
                 able.stream().filter(witness -> !silent.contains(witness)).toList();
@@ -287,10 +291,10 @@ final class MemberCommands {
     }
 
     /** Those from which a testimony or a sign-off can be expected now. An appointment is for a steward that is gone. */
-    private List<PeerId> ableWitnesses() {
+    private List<PeerId> ableWitnesses(Predicate<PeerId> isInReach) {
         Terms terms = node.history().offices();
         return witnesses().stream()
-                .filter(witness -> witness.equals(self) || sightings.isNeighbour(witness))
+                .filter(witness -> witness.equals(self) || isInReach.test(witness))
                 .filter(witness -> !node.history().hasSignedOff(witness))
                 .filter(witness ->
                         office.isSteward() || !witness.equals(terms.present().steward()))

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -322,6 +323,11 @@ public final class PeerLedger {
     /** Whether a term that is not forced might never begin, or would leave payments waiting. */
     public boolean needsForce() {
         return commands.needsForce();
+    }
+
+    /** The same for a simulation, in which a witness can be in reach without being a neighbour. */
+    public boolean needsForce(Predicate<PeerId> isInReach) {
+        return commands.needsForce(isInReach);
     }
 
     /** The time of the latest input. */

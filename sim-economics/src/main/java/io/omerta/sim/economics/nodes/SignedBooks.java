@@ -139,12 +139,8 @@ final class SignedBooks implements Books, Watcher {
             }
         }
         shared.setOnDuty(ledger.admits(), lodgers);
-        List<PeerId> present = history().members().witnesses();
-        if (ledger.admits() && !present.equals(stewardship.chosen())) {
-            List<PeerId> able = present.stream()
-                    .filter(witness -> !stewardship.hasGivenUpOn(witness))
-                    .toList();
-            shared.propose(stewardship.chosen(), able.size() < history().terms().quorum(present.size()));
+        if (ledger.admits() && !history().members().witnesses().equals(stewardship.chosen())) {
+            shared.propose(stewardship.chosen(), stewardship::hasGivenUpOn);
         }
     }
 

@@ -20,6 +20,7 @@ import io.omerta.sim.network.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the steward and the members on the shared ledger sign. It is in the {@link #history} when a call returns. */
@@ -81,8 +82,13 @@ public final class SharedLedger {
         call(node -> node.office().remove(members, false, nowMillis()));
     }
 
-    /** Does nothing if it is not forced, and the last term still waits. */
-    public void propose(List<PeerId> witnesses, boolean isForced) {
+    /**
+     * Forces the term if it replaces a witness that is gone, and the node finds force necessary. Else it does nothing while the last term
+     * still waits.
+     */
+    public void propose(List<PeerId> witnesses, Predicate<PeerId> isGone) {
+        boolean isForced = history().members().witnesses().stream().anyMatch(isGone)
+                && nodes.peer(residents.shared).orElseThrow().ledger().needsForce(isGone.negate());
         if (node().office().termRefusal(isForced).isEmpty()) {
             if (isForced) {
                 nodes.dossier().forcedInOffice();
