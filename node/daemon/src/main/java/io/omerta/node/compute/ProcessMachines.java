@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
 
 /**
@@ -32,8 +30,6 @@ public final class ProcessMachines implements Machines {
 
     /** As long as a session waits for its machine: a busy computer starts a process when it gets to it. */
     private static final long START_SECONDS = 300;
-
-    private static final long END_SECONDS = 10;
 
     /**
      * An answer that comes later is worth nothing. A process answers in far less, unless the computer is busy, and then it must not
@@ -111,7 +107,7 @@ public final class ProcessMachines implements Machines {
         Optional<ProcessHandle> process = pid.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(pid));
         if (process.isPresent() && isMachine(process.get())) {
             process.get().destroyForcibly();
-            awaitEnd(process.get());
+            KilledProcess.awaitEnd(process.get());
         }
     }
 
@@ -122,17 +118,6 @@ public final class ProcessMachines implements Machines {
                         .arguments()
                         .map(arguments -> List.of(arguments).contains(MachineProcess.class.getName()))
                         .orElse(false);
-    }
-
-    private static void awaitEnd(ProcessHandle process) throws IOException {
-        try {
-            process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while process " + process.pid() + " was ending", e);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("process " + process.pid() + " does not end", e);
-        }
     }
 
     private static final class Answering implements Running {

@@ -1,15 +1,11 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.compute.KilledProcess;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Finds the processes of a machine by its name, which is in their command lines, whoever started them. */
 final class Leftovers {
-    private static final long END_SECONDS = 10;
-
     private Leftovers() {}
 
     static List<ProcessHandle> of(String name) {
@@ -32,14 +28,7 @@ final class Leftovers {
     private static void end(List<ProcessHandle> left) throws IOException {
         left.forEach(ProcessHandle::destroyForcibly);
         for (ProcessHandle process : left) {
-            try {
-                process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while process " + process.pid() + " was ending", e);
-            } catch (ExecutionException | TimeoutException e) {
-                throw new IOException("process " + process.pid() + " does not end", e);
-            }
+            KilledProcess.awaitEnd(process);
         }
     }
 }

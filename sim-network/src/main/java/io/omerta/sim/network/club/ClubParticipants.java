@@ -1,14 +1,9 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.crypto.Hasher;
-import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.session.Programs;
-import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Reader;
@@ -32,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A drawn club as a {@link World} has it. Its nodes begin with empty ledgers. */
 final class ClubParticipants implements Participants {
-    private static final int CACHED_MAX = 1_024;
-
     private final Club club;
     private final ClubPlan plan;
     private final HeapStore empty = new HeapStore();
@@ -58,22 +51,18 @@ final class ClubParticipants implements Participants {
 
     private World.Rules rules() {
         ClubSpec spec = club.spec;
-        Hasher hasher = club.identities.hasher();
-        Verifier verifier = club.identities.verifier();
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
         spec.without().forEach(rules::remove);
         MoneyTerms locks = MoneyTerms.of(club.rules).with(rules);
         LedgerTerms ledger = LedgerTerms.of(club.rules, spec.ledger().without());
-        return new World.Rules(
+        return World.Rules.of(
                 new Reader(
                         new io.omerta.protocol.v3.statement.Network(Hash.of(new byte[Hash.BYTES]), locks, ledger),
-                        hasher,
-                        verifier),
+                        club.identities.hasher(),
+                        club.identities.verifier()),
                 club.peer(ClubPlan.STEWARD),
                 spec.protocol().known(),
-                transactions -> Programs.of(transactions, hasher, verifier, CACHED_MAX, CACHED_MAX)
-                        .runBy(Engine.FAST),
-                SessionLimits.OF_NODE,
+                club.identities,
                 Club.RATE_MICROS,
                 club.memberTrustMicros());
     }

@@ -2,9 +2,7 @@ package io.omerta.sim.network.club;
 
 import static io.omerta.sim.network.world.RentalCommands.METERING;
 
-import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
-import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -14,7 +12,6 @@ import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
-import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -26,6 +23,7 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.world.ProviderMachines;
 import io.omerta.sim.network.world.RentalCommands;
+import io.omerta.sim.network.world.StepObserver;
 import io.omerta.sim.network.world.World;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -127,32 +125,19 @@ final class ClubTrade {
     }
 
     /** Sees the sessions of a node. */
-    SessionObserver observer(int node) {
-        return new SessionObserver() {
+    StepObserver observer(int node) {
+        return session -> new SessionObserver.Steps() {
+            private int state = -1;
+
             @Override
-            public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-                stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
+            public void stepped(Step step) {
+                // Steps that are replayed from the journal were seen when they happened.
+                if (!club.nodes.isReplaying(node)) {
+                    took(session, step.after(), state != step.after().stateNumber());
+                    club.attackers.note(node, club.nowNanos(), seen -> seen.stepped(session));
+                }
+                state = step.after().stateNumber();
             }
-
-            @Override
-            public Steps stepsOf(SessionKey session) {
-                return new Steps() {
-                    private int state = -1;
-
-                    @Override
-                    public void stepped(Step step) {
-                        // Steps that are replayed from the journal were seen when they happened.
-                        if (!club.nodes.isReplaying(node)) {
-                            took(session, step.after(), state != step.after().stateNumber());
-                            club.attackers.note(node, club.nowNanos(), seen -> seen.stepped(session));
-                        }
-                        state = step.after().stateNumber();
-                    }
-                };
-            }
-
-            @Override
-            public void refused(SessionRefusal reason, String detail) {}
         };
     }
 

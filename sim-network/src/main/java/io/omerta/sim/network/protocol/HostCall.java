@@ -3,13 +3,10 @@ package io.omerta.sim.network.protocol;
 import io.omerta.protocol.explore.setup.Cast;
 import io.omerta.protocol.explore.setup.ValueReader;
 import io.omerta.protocol.language.model.TriggerModel;
-import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.language.source.Spelling;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -77,18 +74,6 @@ record HostCall(String text, String role, int member, TriggerModel trigger, long
         reader.next("the name of a role");
         reader.expect(".");
         reader.next("the name of a trigger");
-        reader.expect("(");
-        List<Value> arguments = new ArrayList<>();
-        for (VariableModel parameter : trigger.parameters()) {
-            if (!arguments.isEmpty()) {
-                reader.expect(",");
-            }
-            arguments.add(reader.value(parameter.name(), parameter.type()));
-        }
-        reader.expect(")");
-        if (!reader.isAtEnd()) {
-            throw new IllegalArgumentException("\"" + text + "\": nothing may follow the last )");
-        }
-        return new MachineInput.Triggered(trigger.name(), arguments);
+        return new MachineInput.Triggered(trigger.name(), reader.arguments(trigger));
     }
 }

@@ -4,9 +4,7 @@ import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Refusal;
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
-import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
@@ -19,6 +17,7 @@ import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.SignedBlock;
 import io.omerta.sim.network.session.check.StepAudience;
 import io.omerta.sim.network.session.check.StepWatcher;
+import io.omerta.sim.network.world.StepObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -104,12 +103,7 @@ final class SessionWatch implements NodeLifecycle {
 
     /** Sees what one node does. */
     SessionObserver of(int node) {
-        return new SessionObserver() {
-            @Override
-            public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-                stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
-            }
-
+        return new StepObserver() {
             @Override
             public Steps stepsOf(SessionKey session) {
                 return new WatchedMachine(node, session);

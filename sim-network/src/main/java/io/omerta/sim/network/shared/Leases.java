@@ -2,9 +2,7 @@ package io.omerta.sim.network.shared;
 
 import static java.util.Objects.requireNonNull;
 
-import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
-import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.rules.ProtocolRule;
@@ -12,18 +10,17 @@ import io.omerta.protocol.rules.RuleSet;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
-import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
-import io.omerta.sim.block.Steps;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.world.ProviderMachines;
 import io.omerta.sim.network.world.RentalCommands;
+import io.omerta.sim.network.world.StepObserver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -42,6 +39,9 @@ public final class Leases {
     private final long receiptMillis;
     private final int eventType;
     private final Map<Hash, Lease> all = new LinkedHashMap<>();
+
+    /** By the number of their provider. */
+    private final Map<Integer, List<Lease>> sales = new LinkedHashMap<>();
 
     /** Those whose locks are not firm in their providers' ledgers. */
     private final List<Lease> unfirm = new ArrayList<>();
@@ -64,6 +64,7 @@ public final class Leases {
         Hash session = SessionId.of(payer.id(), salt, residents.identities.hasher());
         Lease lease = new Lease(session, payer, residents.get(provider), terms, listener, kernel.now());
         all.put(session, lease);
+        sales.computeIfAbsent(provider, _ -> new ArrayList<>()).add(lease);
         payer.orderedMicros += terms.amountMicros();
         long untilMillis = world.clockMillis(payer) + 1_000 * terms.lockSeconds();
         world.command(
@@ -105,8 +106,8 @@ public final class Leases {
 
     /** A VM does not survive its node, which ends the session when it is back. */
     void restarted(Resident provider) {
-        all.values().stream()
-                .filter(lease -> lease.isVmRunning && lease.provider.equals(provider))
+        sales.getOrDefault(provider.number, List.of()).stream()
+                .filter(lease -> lease.isVmRunning)
                 .forEach(this::breakOff);
     }
 
@@ -145,22 +146,8 @@ public final class Leases {
     }
 
     /** Sees the sessions at an address. */
-    SessionObserver observer(int address) {
-        return new SessionObserver() {
-            @Override
-            public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-                stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
-            }
-
-            @Override
-            public Steps stepsOf(SessionKey key) {
-                Lease lease = all.get(key.session());
-                return lease == null ? step -> {} : new Watch(address, key, lease);
-            }
-
-            @Override
-            public void refused(SessionRefusal reason, String detail) {}
-        };
+    StepObserver observer(int address) {
+        return key -> all.get(key.session()) instanceof Lease lease ? new Watch(address, key, lease) : _ -> {};
     }
 
     /** Follows one state machine of a lease. */

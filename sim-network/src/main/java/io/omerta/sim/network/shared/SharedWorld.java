@@ -5,9 +5,6 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.rules.RuleSet;
-import io.omerta.protocol.session.Engine;
-import io.omerta.protocol.session.Programs;
-import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -24,7 +21,6 @@ import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.session.behaviour.Occasion;
 import io.omerta.sim.network.world.FullNodes;
-import io.omerta.sim.network.world.Identities;
 import io.omerta.sim.network.world.World;
 import io.omerta.sim.network.world.WorldListener;
 import io.omerta.sim.random.RandomStreams;
@@ -40,8 +36,6 @@ import java.util.stream.Stream;
 
 /** The network of one replication of an economy: who has a full node, who can reach whom, and whose node takes an order. */
 public final class SharedWorld {
-    private static final int CACHED_MAX = 1_024;
-
     /** A member's node runs so much longer than it is a member, and passes on what it has signed last. */
     private static final long PARTING_NANOS = VirtualTime.MINUTE;
 
@@ -84,15 +78,11 @@ public final class SharedWorld {
     }
 
     private World world() {
-        Identities identities = residents.identities;
-        World.Rules common = new World.Rules(
+        World.Rules common = World.Rules.of(
                 residents.founding.reader(),
                 residents.steward.peerId(),
                 spec.protocol().known(),
-                transactions -> Programs.of(
-                                transactions, identities.hasher(), identities.verifier(), CACHED_MAX, CACHED_MAX)
-                        .runBy(Engine.FAST),
-                SessionLimits.OF_NODE,
+                residents.identities,
                 0,
                 0);
         World.Wiring wiring = new World.Wiring(

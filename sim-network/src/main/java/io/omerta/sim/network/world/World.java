@@ -40,7 +40,27 @@ public record World(Participants participants, Rules rules, Wiring wiring, List<
             Function<List<TransactionSpec>, Programs> programs,
             SessionLimits limits,
             long rateMicros,
-            long memberMicros) {}
+            long memberMicros) {
+        private static final int CACHED_MAX = 1_024;
+
+        /** With the limits of a live node, and caches that all nodes share. */
+        public static Rules of(
+                Reader reader,
+                PeerId founder,
+                List<TransactionSpec> transactions,
+                Identities identities,
+                long rateMicros,
+                long memberMicros) {
+            return new Rules(
+                    reader,
+                    founder,
+                    transactions,
+                    some -> Programs.of(some, identities.hasher(), identities.verifier(), CACHED_MAX, CACHED_MAX),
+                    SessionLimits.OF_NODE,
+                    rateMicros,
+                    memberMicros);
+        }
+    }
 
     /**
      * How messages travel.

@@ -72,18 +72,7 @@ public final class CallText {
         }
         reader.expect(".");
         TriggerModel trigger = trigger(text, callers.get(0), reader.next("the name of a trigger"));
-        List<Value> arguments = new ArrayList<>();
-        reader.expect("(");
-        for (VariableModel parameter : trigger.parameters()) {
-            if (!arguments.isEmpty()) {
-                reader.expect(",");
-            }
-            arguments.add(reader.value(parameter.name(), parameter.type()));
-        }
-        reader.expect(")");
-        if (!reader.isAtEnd()) {
-            throw new IllegalArgumentException("\"" + text + "\": nothing may follow the last )");
-        }
+        List<Value> arguments = reader.arguments(trigger);
         callers.forEach(caller -> add(nextBit(), caller, trigger, arguments));
     }
 

@@ -2,7 +2,9 @@ package io.omerta.protocol.explore.setup;
 
 import io.omerta.protocol.language.model.FieldModel;
 import io.omerta.protocol.language.model.RecordModel;
+import io.omerta.protocol.language.model.TriggerModel;
 import io.omerta.protocol.language.model.Type;
+import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
@@ -43,6 +45,27 @@ public final class ValueReader {
     /** Whether everything has been read. */
     public boolean isAtEnd() {
         return text.substring(at).isBlank();
+    }
+
+    /**
+     * Reads the arguments of a call, in parentheses, with which the text has to end.
+     *
+     * @throws IllegalArgumentException if they are not those of the trigger
+     */
+    public List<Value> arguments(TriggerModel trigger) {
+        List<Value> arguments = new ArrayList<>();
+        expect("(");
+        for (VariableModel parameter : trigger.parameters()) {
+            if (!arguments.isEmpty()) {
+                expect(",");
+            }
+            arguments.add(value(parameter.name(), parameter.type()));
+        }
+        expect(")");
+        if (!isAtEnd()) {
+            throw new IllegalArgumentException("\"" + text + "\": nothing may follow the last )");
+        }
+        return arguments;
     }
 
     /** Reads a word or punctuation mark if it comes next. */
