@@ -38,12 +38,8 @@ public final class Kubernetes implements Cluster {
      * @param claim name of a PersistentVolumeClaim that all pods may write to
      * @param mount where its volume is mounted, here and in the pods
      * @param memory of a pod, as Kubernetes writes it; empty for what the namespace gives
+     * @param template the user's changes to the pods
      */
-    public Kubernetes(String image, String claim, Path mount, String memory) {
-        this(image, claim, mount, memory, PodTemplate.NONE);
-    }
-
-    /** With the user's changes to the pods. */
     public Kubernetes(String image, String claim, Path mount, String memory, PodTemplate template) {
         this.template = template;
         this.memory = memory;

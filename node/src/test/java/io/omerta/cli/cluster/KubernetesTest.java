@@ -33,7 +33,7 @@ class KubernetesTest {
     }
 
     private Kubernetes kubernetes() {
-        return new Kubernetes("registry.example/omerta:1", "studies", volume, "4Gi");
+        return new Kubernetes("registry.example/omerta:1", "studies", volume, "4Gi", PodTemplate.NONE);
     }
 
     /** As the server has it after the client has sent the manifest. */
@@ -96,8 +96,7 @@ class KubernetesTest {
 
     @Test
     void ofTheWarningsAboutAJobTheFirstOfEachReasonIsTold() {
-        String warnings =
-                """
+        String warnings = """
                 omerta-a-11-0-x7k2p FailedScheduling of another job
                 omerta-a-1 FailedCreate pods "omerta-a-1-0-b2c4d" is forbidden: exceeded quota
                 omerta-a-1 FailedCreate pods "omerta-a-1-0-f5g6h" is forbidden: exceeded quota

@@ -41,7 +41,9 @@ class HostProgramsIT {
     void withoutBubblewrapTheSandboxRemains() throws IOException {
         String qemu = Guests.qemu().program();
         assertTrue(Path.of(qemu).isAbsolute());
-        assertEquals(new QemuCheck(qemu, "7.2", false, true), QemuProbe.run(qemu, "7.2", "false", Architecture.AMD64));
+        assertEquals(
+                new QemuCheck(qemu, "7.2", false, true, Architecture.AMD64),
+                QemuProbe.run(qemu, "7.2", "false", Architecture.AMD64));
     }
 
     @Test

@@ -60,11 +60,6 @@ public final class FoundParts implements KnownReplications {
         return new FoundParts(parts);
     }
 
-    /** One part alone, whole or broken off. */
-    public static FoundParts ofPart(Path file) {
-        return new FoundParts(List.of(open(Files.isRegularFile(file) ? file : PartFile.growing(file))));
-    }
-
     private static List<Path> files(List<Path> places) {
         List<Path> files = new ArrayList<>();
         for (Path place : places) {

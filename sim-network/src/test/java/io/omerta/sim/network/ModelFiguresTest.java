@@ -9,6 +9,8 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
+import io.omerta.sim.network.gossipsub.RouterOptions;
+import io.omerta.sim.network.gossipsub.ScoreParameters;
 import io.omerta.sim.network.kademlia.KademliaSpec;
 import io.omerta.sim.network.mempool.MempoolSpec;
 import io.omerta.sim.network.mining.MiningSpec;
@@ -85,8 +87,20 @@ class ModelFiguresTest {
     /** In a mesh of k peers without gossip a node receives k - 2 copies too many, if links cross every message. */
     @Test
     void aMeshDeliversToAllWithTheDuplicatesThatAreMeasured() {
-        GossipSubSpec spec =
-                new GossipSubSpec(30, VirtualTime.SECOND, 1, 8, 6, 12, 6, VirtualTime.SECOND, false, true, 0);
+        GossipSubSpec spec = new GossipSubSpec(
+                30,
+                VirtualTime.SECOND,
+                1,
+                8,
+                6,
+                12,
+                6,
+                VirtualTime.SECOND,
+                false,
+                true,
+                0,
+                RouterOptions.defaults(8, 6),
+                ScoreParameters.defaults(VirtualTime.SECOND));
         Run run = new Run(spec, new OverlaySpec.RandomRegular(40), 300, 1);
         run.toEnd();
 

@@ -54,14 +54,9 @@ public record QemuCheck(
         }
     }
 
-    /** For amd64. */
-    public QemuCheck(String program, String version, boolean confined, boolean sandboxed) {
-        this(program, version, confined, sandboxed, Architecture.AMD64);
-    }
-
     /** For a QEMU that has its sandbox. */
     public QemuCheck(String program, String version, boolean confined) {
-        this(program, version, confined, true);
+        this(program, version, confined, true, Architecture.AMD64);
     }
 
     /** The protection that is missing and how to get it; empty if VMs have both bubblewrap and the sandbox. */

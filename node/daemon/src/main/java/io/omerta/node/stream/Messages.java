@@ -24,7 +24,6 @@ final class Messages {
     static final int NUMBER_AT = TYPE_AT + 1;
     static final int REST_AT = NUMBER_AT + Integer.BYTES;
     static final int DATA_AT = REST_AT + Long.BYTES;
-    static final int DATAGRAM_AT = REST_AT + 8;
 
     static final int NONCE_BYTES = 32;
     static final int ALIVE_BYTES = NONCE_BYTES + 32 + 64;

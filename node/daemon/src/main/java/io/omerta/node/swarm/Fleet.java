@@ -24,10 +24,6 @@ public interface Fleet {
         public Place(PeerId provider, long free, long micros, boolean isAccelerated) {
             this(provider, free, micros, micros, isAccelerated);
         }
-
-        public Place(PeerId provider, long free, long micros) {
-            this(provider, free, micros, false);
-        }
     }
 
     /** What becomes of a machine when this node is away. */

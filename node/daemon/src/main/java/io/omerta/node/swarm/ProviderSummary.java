@@ -10,8 +10,4 @@ package io.omerta.node.swarm;
  * @param medianMillis of the attempts that ran to an end
  * @param notices VMs that were given back on its request
  */
-public record ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis, long notices) {
-    public ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis) {
-        this(provider, tasks, failures, wrong, medianMillis, 0);
-    }
-}
+public record ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis, long notices) {}

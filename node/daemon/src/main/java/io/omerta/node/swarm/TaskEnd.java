@@ -24,10 +24,6 @@ public record TaskEnd(
         boolean givenUp,
         String problem,
         String provider) {
-    public TaskEnd(int task, String machine, int exitCode, double seconds, int begun, boolean givenUp) {
-        this(task, machine, exitCode, seconds, begun, givenUp, "", "");
-    }
-
     static TaskEnd of(TaskState state, TaskResult end) {
         boolean isGivenUp = end.kind() == TaskResult.Kind.GIVEN_UP;
         return new TaskEnd(

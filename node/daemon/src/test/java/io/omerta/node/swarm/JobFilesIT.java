@@ -254,7 +254,7 @@ class JobFilesIT {
     {"what":"ended","task":0,"machine":"x","exit":4,"seconds":1.0}
     """);
         restart();
-        assertEquals(new TaskEnd(0, "x", 4, 1, 1, false), ends().get(0));
+        assertEquals(new TaskEnd(0, "x", 4, 1, 1, false, "", ""), ends().get(0));
         assertTrue(read("1.out").endsWith("/vms/m0\n"));
     }
 }

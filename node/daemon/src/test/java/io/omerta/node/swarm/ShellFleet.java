@@ -172,7 +172,8 @@ final class ShellFleet implements Fleet {
                 .map(entry -> new Place(
                         entry.getKey(),
                         entry.getValue().held ? 0 : entry.getValue().count - entry.getValue().rented,
-                        entry.getValue().micros))
+                        entry.getValue().micros,
+                        false))
                 .toList();
     }
 

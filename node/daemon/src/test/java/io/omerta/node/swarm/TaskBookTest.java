@@ -32,8 +32,7 @@ class TaskBookTest {
     void aJournalFromBeforeNoticesOpensAndThenKeepsThem() throws IOException {
         TaskState.Run run = new TaskState.Run(1, "a", "p", 1, JobAction.Checkpoint.RESUME, true);
         TaskState.Run closing = new TaskState.Run(1, "a", "p", 1, JobAction.Checkpoint.RESUME, true, true);
-        try (TaskBook book = open(
-                """
+        try (TaskBook book = open("""
                 {"tally":{"provider":"p","millis":-1,"failures":1,"wrong":0}}
                 {"state":{"task":0,"attempts":1,"begun":1,"triesUsed":0,"lostAt":[],"checkpointBy":["p"],"runs":[{"attempt":1,\
                 "vm":"a","provider":"p","order":1,"checkpoint":"RESUME","hasAdvanced":true}],"results":[],"end":null}}
@@ -52,8 +51,7 @@ class TaskBookTest {
     @Test
     void anEarlierJournalKeepsItsEndsInOrderItsTriesAndItsQueues() throws IOException {
         List<TaskState> states;
-        try (TaskBook book = open(
-                """
+        try (TaskBook book = open("""
                 {"what":"begun","task":0,"machine":"a"}
                 {"what":"begun","task":1,"machine":"b"}
                 {"what":"ended","task":1,"machine":"b","exit":0,"seconds":1.5}
@@ -72,7 +70,7 @@ class TaskBookTest {
         }
         assertEquals(
                 List.of(
-                        new TaskEnd(1, "b", 0, 1.5, 1, false),
+                        new TaskEnd(1, "b", 0, 1.5, 1, false, "", ""),
                         new TaskEnd(0, "b", -1, 0, 2, true, "its VMs were lost", "")),
                 states.stream()
                         .filter(state -> state.end() != null)
@@ -90,8 +88,7 @@ class TaskBookTest {
     /** The fields are named after record components, so renaming one needs a migration. */
     @Test
     void theStoredFormIsStable() throws IOException {
-        try (TaskBook book = open(
-                """
+        try (TaskBook book = open("""
                 {"state":{"task":1,"attempts":4,"begun":3,"triesUsed":2,"lostAt":["p"],"checkpointBy":["q"],"results":[],\
                 "runs":[{"attempt":4,"vm":"a","provider":"q","order":7,"checkpoint":"DISCARD","hasAdvanced":true}],\
                 "end":{"attempt":3,"vm":"b","provider":"r","kind":"FAILED","exitCode":5,"millis":6,"digest":"d","problem":"x","resumedFrom":["q"]}}}
@@ -109,7 +106,7 @@ class TaskBookTest {
                             List.of(),
                             new TaskResult(3, "b", "r", TaskResult.Kind.FAILED, 5, 6, "d", "x", List.of("q"))),
                     book.state(1));
-            assertEquals(List.of(new ProviderSummary("r", 1, 1, 2, 6)), book.providers());
+            assertEquals(List.of(new ProviderSummary("r", 1, 1, 2, 6, 0)), book.providers());
         }
     }
 

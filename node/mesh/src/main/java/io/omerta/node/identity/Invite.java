@@ -64,18 +64,6 @@ public record Invite(
         bootstrap = List.copyOf(bootstrap);
     }
 
-    /** An invite without details. */
-    public Invite(
-            NetworkKey key,
-            String networkName,
-            List<BootstrapPeer> bootstrap,
-            Instant createdAt,
-            @Nullable Terms terms,
-            @Nullable Agreed network,
-            @Nullable Agreed appointment) {
-        this(key, networkName, bootstrap, createdAt, terms, network, appointment, null);
-    }
-
     /** An invite that names no steward. */
     public Invite(
             NetworkKey key,

@@ -32,19 +32,6 @@ public final class NetworkKey {
         return HexFormat.of().formatHex(id);
     }
 
-    /**
-     * Gives this key if it is that of a network.
-     *
-     * @throws InvalidIdentityException if it is another's
-     */
-    public NetworkKey of(String expectedId) {
-        if (!networkId().equals(expectedId)) {
-            throw new InvalidIdentityException("this is the key of network " + networkId() + ", but that of network "
-                    + expectedId + " is needed; ask one of its members for an invite");
-        }
-        return this;
-    }
-
     /** The network's id as it goes into handshakes. */
     public byte[] networkIdBytes() {
         return id.clone();

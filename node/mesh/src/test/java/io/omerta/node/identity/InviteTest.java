@@ -147,14 +147,6 @@ class InviteTest {
     }
 
     @Test
-    void theKeyOfAnotherNetworkIsRefusedByName() {
-        assertEquals(KEY, KEY.of(KEY.networkId()));
-        String message = assertThrows(InvalidIdentityException.class, () -> KEY.of("0123456789abcdef"))
-                .getMessage();
-        assertTrue(message.contains(KEY.networkId()) && message.contains("0123456789abcdef"), message);
-    }
-
-    @Test
     void noTextOfAnInviteShowsTheKey() {
         NetworkKey key = new NetworkKey("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
         Invite invite = new Invite(key, "n", List.of(), NOW, null);
@@ -217,7 +209,7 @@ class InviteTest {
                 InviteLink.parse(InviteLink.of(plain.withSteward(steward, signer)), Instant.EPOCH)
                         .steward());
         String swapped = InviteLink.of(new Invite(
-                plain.key(), "n", List.of(), Instant.EPOCH, plain.terms(), plain.network(), plain.network()));
+                plain.key(), "n", List.of(), Instant.EPOCH, plain.terms(), plain.network(), plain.network(), null));
         assertThrows(InvalidIdentityException.class, () -> InviteLink.parse(swapped, Instant.EPOCH));
     }
 }

@@ -65,15 +65,4 @@ public final class Inequality {
                 })
                 .toArray();
     }
-
-    /** The part of everything that the richest one in a hundred have, at least one of them. */
-    public static double topPercentShare(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        int top = Math.max(1, sorted.length / 100);
-        double sum = Arrays.stream(sorted).sum();
-        return Arrays.stream(sorted, Math.max(0, sorted.length - top), sorted.length)
-                        .sum()
-                / sum;
-    }
 }

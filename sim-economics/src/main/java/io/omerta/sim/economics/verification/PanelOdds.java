@@ -9,15 +9,6 @@ final class PanelOdds {
         return panel / 2 + 1;
     }
 
-    /** That a majority errs, if each errs by itself with the same probability: a binomial tail. */
-    static double wrong(int panel, double error) {
-        double sum = 0;
-        for (int wrong = majority(panel); wrong <= panel; wrong++) {
-            sum += choose(panel, wrong) * StrictMath.pow(error, wrong) * StrictMath.pow(1 - error, panel - wrong);
-        }
-        return sum;
-    }
-
     /**
      * That colluding verifiers hold a majority of a panel drawn without replacement, all draws equally likely: a
      * hypergeometric tail.

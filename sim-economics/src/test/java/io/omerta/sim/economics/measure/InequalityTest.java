@@ -46,16 +46,6 @@ class InequalityTest {
     }
 
     @Test
-    void theRichestOneInAHundredIsAtLeastOne() {
-        assertEquals(0.5, Inequality.topPercentShare(new double[] {1, 2, 3}), 1e-12);
-        double[] values = new double[200];
-        Arrays.fill(values, 1);
-        values[7] = 50;
-        values[90] = 52;
-        assertEquals(102.0 / 300, Inequality.topPercentShare(values), 1e-12);
-    }
-
-    @Test
     void nothingHasNoInequalityToSpeakOf() {
         assertEquals(Double.NaN, Inequality.gini(new double[] {0, 0}));
         assertEquals(Double.NaN, Inequality.theil(new double[0]));

@@ -18,11 +18,6 @@ class PanelStudyTest {
     }
 
     @Test
-    void fiveVotesOfWhichOneInTenIsWrongAreWrongTogetherInOneCaseOfAHundredAndSeventeen() {
-        assertEquals(0.00856, PanelOdds.wrong(5, 0.1), 1e-12);
-    }
-
-    @Test
     void captureIsHypergeometric() {
         // 2 of 4 collude, panel of 3: both must be on it, with either of the 2 others: 2 of 4 panels
         assertEquals(0.5, PanelOdds.captured(4, 2, 3), 1e-12);

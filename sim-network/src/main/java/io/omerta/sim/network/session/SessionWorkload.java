@@ -64,7 +64,6 @@ public final class SessionWorkload implements Workload {
     private static final int WATCHED_NODES_MAX = 30;
 
     private final SessionsSpec spec;
-    private final Network network;
     private final EventKernel kernel;
     private final NodePopulation nodes;
     private final SessionPopulation population;
@@ -111,7 +110,6 @@ public final class SessionWorkload implements Workload {
             boolean nodesMayRestart) {
         this.spec = spec;
         this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK, network.kernel()::now);
-        this.network = network;
         this.kernel = network.kernel();
         this.nodes = network.population();
         SessionsSpec.Machines law = spec.metered().machines();

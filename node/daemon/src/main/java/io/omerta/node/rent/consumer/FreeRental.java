@@ -101,11 +101,6 @@ final class FreeRental implements Rental {
     }
 
     @Override
-    public long costMicrosMax() {
-        return 0;
-    }
-
-    @Override
     public Cost cost() {
         return new Cost(0, 0, 0);
     }

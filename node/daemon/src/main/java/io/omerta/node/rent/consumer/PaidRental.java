@@ -134,8 +134,8 @@ final class PaidRental implements Rental {
                 last.lacksMoney());
     }
 
-    @Override
-    public long costMicrosMax() {
+    /** The price of the rental's whole time. */
+    private long costMicrosMax() {
         Term next = state.next;
         Term term = next == null ? state.current : next;
         return Credits.price(term.microsPerHourMax(), Math.max(term.seconds(), Offer.SECONDS_MIN));

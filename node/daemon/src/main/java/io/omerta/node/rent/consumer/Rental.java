@@ -58,9 +58,6 @@ public sealed interface Rental permits PaidRental, FreeRental {
     /** When the rental ends if every renewal succeeds; empty before the VM runs. */
     OptionalLong endMillis();
 
-    /** The price of the rental's whole time. */
-    long costMicrosMax();
-
     /**
      * What a rental costs.
      *

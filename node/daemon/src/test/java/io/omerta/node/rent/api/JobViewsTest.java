@@ -12,7 +12,7 @@ class JobViewsTest {
     @Test
     void theOutcomeOfALargeJobCountsItsEarlyFailuresToo() {
         JsonNode outcome = JobViews.outcome(IntStream.range(0, 20_000)
-                .mapToObj(task -> new TaskEnd(task, "vm", task < 30 ? 4 : 0, 1, 1, false))
+                .mapToObj(task -> new TaskEnd(task, "vm", task < 30 ? 4 : 0, 1, 1, false, "", ""))
                 .toList());
         assertEquals(
                 List.of(20_000, 30, 20),

@@ -179,11 +179,6 @@ public final class Exchange {
         hasNews = true;
     }
 
-    /** Passes on a statement that must not wait. */
-    public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
-        spread(statement, from, isOld, Urgency.CRITICAL, nowMillis);
-    }
-
     /**
      * Passes on a statement that the node has taken.
      *

@@ -3,7 +3,6 @@ package io.omerta.sim.economics.market.book;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The limit order book of one class of machine, for single hours and for reserved terms. Among orders whose grades go together
  * the best price trades first, and among equals the order that came first. What meets trades at the price of the order that was
- * there before. An order may be filled in parts; what is left of a limit order rests in the book, what is left of a market order
- * lapses.
+ * there before. An order may be filled in parts; what is left of a limit order rests in the book.
  */
 public final class OrderBook {
     /** Highest price, so that a price times the machines of any order fits in 64 bits. */
@@ -30,19 +28,17 @@ public final class OrderBook {
     private final int capacity;
     private final Map<Grade, NavigableMap<Long, ArrayDeque<Resting>>> bids = levels();
     private final Map<Grade, NavigableMap<Long, ArrayDeque<Resting>>> asks = levels();
-    private final Map<Long, Resting> open = new LinkedHashMap<>();
+    private int size;
     private long nextOrder;
 
     private static final class Resting {
         final long order;
-        final Side side;
         final Grade grade;
         final long priceMicros;
         int machines;
 
-        Resting(long order, Side side, Grade grade, long priceMicros, int machines) {
+        Resting(long order, Grade grade, long priceMicros, int machines) {
             this.order = order;
-            this.side = side;
             this.grade = grade;
             this.priceMicros = priceMicros;
             this.machines = machines;
@@ -52,7 +48,7 @@ public final class OrderBook {
     /**
      * What became of an order that came in.
      *
-     * @param order its number, by which it can be cancelled
+     * @param order its number
      * @param fills in the order in which they came about
      * @param restingMachines what is left of it in the book
      */
@@ -88,33 +84,20 @@ public final class OrderBook {
                     "a price is 1 to " + MAX_PRICE_MICROS + " micro-credits per hour, not " + priceMicros);
         }
         check(machines);
-        if (open.size() >= capacity) {
+        if (size >= capacity) {
             throw new IllegalStateException("the order book is full: it holds " + capacity + " orders");
         }
         long order = nextOrder++;
         List<Fill> fills = new ArrayList<>();
         int left = match(order, side, grade, priceMicros, machines, fills);
         if (left > 0) {
-            Resting resting = new Resting(order, side, grade, priceMicros, left);
-            open.put(order, resting);
+            Resting resting = new Resting(order, grade, priceMicros, left);
+            size++;
             levels(side, grade)
                     .computeIfAbsent(priceMicros, price -> new ArrayDeque<>())
                     .addLast(resting);
         }
         return new Placed(order, fills, left);
-    }
-
-    /**
-     * Places an order that trades at any price; what does not trade at once lapses.
-     *
-     * @throws IllegalArgumentException if the machines are out of range
-     */
-    public Placed market(Side side, Grade grade, int machines) {
-        check(machines);
-        long order = nextOrder++;
-        List<Fill> fills = new ArrayList<>();
-        match(order, side, grade, side == Side.BUY ? Long.MAX_VALUE : 0, machines, fills);
-        return new Placed(order, fills, 0);
     }
 
     private static void check(int machines) {
@@ -136,7 +119,7 @@ public final class OrderBook {
             left -= traded;
             best.machines -= traded;
             if (best.machines == 0) {
-                open.remove(best.order);
+                size--;
                 removeFirst(levels(other, best.grade), best.priceMicros);
             }
         }
@@ -180,27 +163,6 @@ public final class OrderBook {
         return Objects.requireNonNull((side == Side.BUY ? bids : asks).get(grade));
     }
 
-    /**
-     * Takes an order out of the book.
-     *
-     * @return the machines that were left of it; 0 if it does not rest in the book
-     */
-    public int cancel(long order) {
-        Resting resting = open.remove(order);
-        if (resting == null) {
-            return 0;
-        }
-        NavigableMap<Long, ArrayDeque<Resting>> levels = levels(resting.side, resting.grade);
-        ArrayDeque<Resting> level = levels.get(resting.priceMicros);
-        if (level != null) {
-            level.remove(resting);
-            if (level.isEmpty()) {
-                levels.remove(resting.priceMicros);
-            }
-        }
-        return resting.machines;
-    }
-
     /** Highest price that a buyer would pay for a machine of this grade. */
     public OptionalLong bestBidMicros(Grade offered) {
         Resting best = best(Side.BUY, offered);
@@ -215,13 +177,13 @@ public final class OrderBook {
 
     /** Orders that rest in the book. */
     public int size() {
-        return open.size();
+        return size;
     }
 
     /** Takes all orders out of the book. */
     public void clear() {
         bids.values().forEach(Map::clear);
         asks.values().forEach(Map::clear);
-        open.clear();
+        size = 0;
     }
 }

@@ -29,22 +29,13 @@ class OrderBookTest {
     }
 
     @Test
-    void whatIsLeftOfALimitOrderRestsAndOfAMarketOrderLapses() {
+    void whatIsLeftOfALimitOrderRests() {
         book.limit(Side.SELL, Grade.FIRM, 10, 2);
         assertEquals(3, book.limit(Side.BUY, Grade.FIRM, 11, 5).restingMachines());
         assertEquals(OptionalLong.of(11), book.bestBidMicros(Grade.FIRM));
         assertEquals(OptionalLong.empty(), book.bestAskMicros(Grade.FIRM));
-        assertEquals(1, book.market(Side.SELL, Grade.FIRM, 7).fills().size());
+        assertEquals(1, book.limit(Side.SELL, Grade.FIRM, 11, 3).fills().size());
         assertEquals(0, book.size());
-    }
-
-    @Test
-    void aCancelledOrderDoesNotTrade() {
-        long order = book.limit(Side.SELL, Grade.FIRM, 10, 4).order();
-        book.market(Side.BUY, Grade.FIRM, 1);
-        assertEquals(3, book.cancel(order));
-        assertEquals(0, book.cancel(order));
-        assertEquals(List.of(), book.market(Side.BUY, Grade.FIRM, 1).fills());
     }
 
     @Test
@@ -55,7 +46,7 @@ class OrderBookTest {
                 () -> book.limit(Side.BUY, Grade.FIRM, OrderBook.MAX_PRICE_MICROS + 1, 1));
         assertThrows(IllegalArgumentException.class, () -> book.limit(Side.BUY, Grade.FIRM, 1, 0));
         assertThrows(
-                IllegalArgumentException.class, () -> book.market(Side.BUY, Grade.FIRM, OrderBook.MAX_MACHINES + 1));
+                IllegalArgumentException.class, () -> book.limit(Side.BUY, Grade.FIRM, 1, OrderBook.MAX_MACHINES + 1));
         OrderBook full = new OrderBook(1);
         full.limit(Side.BUY, Grade.FIRM, 1, 1);
         assertThrows(IllegalStateException.class, () -> full.limit(Side.BUY, Grade.FIRM, 1, 1));
@@ -69,13 +60,13 @@ class OrderBookTest {
         assertEquals(OptionalLong.of(10), book.bestAskMicros(Grade.INTERRUPTIBLE));
         assertEquals(OptionalLong.of(10), book.bestAskMicros(Grade.FIRM));
         assertEquals(firm, onlyFill(Grade.INTERRUPTIBLE));
-        assertEquals(List.of(), book.market(Side.BUY, Grade.FIRM, 1).fills());
+        assertEquals(List.of(), book.limit(Side.BUY, Grade.FIRM, 20, 1).fills());
         assertEquals(interruptible, onlyFill(Grade.INTERRUPTIBLE));
         assertEquals(reserved, onlyFill(Grade.RESERVED));
     }
 
     private long onlyFill(Grade asked) {
-        List<Fill> fills = book.market(Side.BUY, asked, 1).fills();
+        List<Fill> fills = book.limit(Side.BUY, asked, 20, 1).fills();
         assertEquals(1, fills.size());
         return fills.get(0).resting();
     }
@@ -91,22 +82,11 @@ class OrderBookTest {
                 Side side = chance.nextBoolean() ? Side.BUY : Side.SELL;
                 Grade grade = Grade.values()[chance.nextInt(Grade.values().length)];
                 int machines = 1 + chance.nextInt(5);
-                int kind = chance.nextInt(10);
-                if (kind == 0) {
-                    assertEquals(
-                            expected.place(side, grade, 0, machines, false),
-                            tested.market(side, grade, machines).fills(),
-                            at);
-                } else if (kind < 3) {
-                    long order = chance.nextInt(step + 1);
-                    assertEquals(expected.cancel(order), tested.cancel(order), at);
-                } else {
-                    long price = 1 + chance.nextInt(20);
-                    assertEquals(
-                            expected.place(side, grade, price, machines, true),
-                            tested.limit(side, grade, price, machines).fills(),
-                            at);
-                }
+                long price = 1 + chance.nextInt(20);
+                assertEquals(
+                        expected.place(side, grade, price, machines),
+                        tested.limit(side, grade, price, machines).fills(),
+                        at);
                 assertEquals(expected.size(), tested.size(), at);
             }
         }
@@ -133,14 +113,14 @@ class OrderBookTest {
             }
         }
 
-        List<Fill> place(Side side, Grade grade, long price, int machines, boolean limit) {
+        List<Fill> place(Side side, Grade grade, long price, int machines) {
             long number = next++;
             List<Fill> fills = new ArrayList<>();
             int left = machines;
             while (left > 0) {
                 Order best = null;
                 for (Order order : orders) {
-                    boolean willing = !limit || (side == Side.BUY ? order.price <= price : order.price >= price);
+                    boolean willing = side == Side.BUY ? order.price <= price : order.price >= price;
                     if (order.side == side || !willing || !together(side, grade, order.grade)) {
                         continue;
                     }
@@ -161,7 +141,7 @@ class OrderBookTest {
                     orders.remove(best);
                 }
             }
-            if (limit && left > 0) {
+            if (left > 0) {
                 orders.add(new Order(number, side, grade, price, left));
             }
             return fills;
@@ -175,16 +155,6 @@ class OrderBookTest {
                 return asked == offered;
             }
             return !(asked == Grade.FIRM && offered == Grade.INTERRUPTIBLE);
-        }
-
-        int cancel(long number) {
-            for (Order order : orders) {
-                if (order.number == number) {
-                    orders.remove(order);
-                    return order.machines;
-                }
-            }
-            return 0;
         }
 
         int size() {

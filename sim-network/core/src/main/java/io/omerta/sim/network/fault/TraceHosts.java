@@ -7,7 +7,6 @@ import io.omerta.sim.network.measured.MeasuredNetwork;
 import io.omerta.sim.network.measured.SessionTable.History;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.schema.Names;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record TraceHosts(
         String file, List<History> histories, Map<Integer, Integer> byNode, Map<Integer, Integer> byRegion) {
-    static final TraceHosts IN_ORDER = new TraceHosts("", List.of(), Collections.emptyMap(), Collections.emptyMap());
-
     /** @param byName null to match by name if any name is known */
     static TraceHosts match(String file, List<History> histories, @Nullable Boolean byName, Names names) {
         Map<Integer, Integer> byNode = new TreeMap<>();

@@ -15,7 +15,6 @@ import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.Reading;
-import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +42,10 @@ public final class MeasuredNetwork {
     private static final int LONGEST_HOST_FILE = 64 << 20;
     private static final String NAME = "measured";
 
-    private record Request(String text, DelayTable.Options options, @Nullable Long localNanos) {}
+    private record Request(
+            String text,
+            DelayTable.Options options,
+            @Nullable Long localNanos) {}
 
     /**
      * What a table of delays or a topology gives.
@@ -146,12 +148,6 @@ public final class MeasuredNetwork {
             UPLOAD,
             DOWNLOAD);
 
-    /** Becomes a preset with a region for each host, all of which have the same share of nodes. */
-    public static final SchemaNode<NetworkPreset> SCHEMA = ObjectSchema.of("a measured network", KEYS, fields -> fields)
-            .withAlternatives(List.of(TABLE_KEYS))
-            .<SuppliedPreset>refine((fields, node, reading) -> read(fields))
-            .map(SuppliedPreset::preset);
-
     private MeasuredNetwork() {}
 
     /** Whether the regions of a preset are the hosts of a user's table or topology. */
@@ -190,8 +186,10 @@ public final class MeasuredNetwork {
             return null;
         }
         TableOptions table = options(fields);
-        Stream.of("loss", "bandwidth").filter(table.columns()::containsKey).forEach(role -> reading.notes()
-                .unused(reading.path() + ".columns." + role, "only the edges of a topology have it"));
+        Stream.of("loss", "bandwidth")
+                .filter(table.columns()::containsKey)
+                .forEach(role -> reading.notes()
+                        .unused(reading.path() + ".columns." + role, "only the edges of a topology have it"));
         DelayTable.Options options = new DelayTable.Options(
                 table, fields.get(WAY) == Way.ROUND_TRIP, fields.find(REPEATED), fields.find(GAPS));
         Hosts hosts;

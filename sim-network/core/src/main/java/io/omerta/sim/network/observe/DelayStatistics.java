@@ -3,13 +3,11 @@ package io.omerta.sim.network.observe;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays from sending to arrival, for each ordered pair of regions and for each kind of message. Memory grows with the
- * pairs and kinds that occur, not with messages.
+ * Delays from sending to arrival, for each ordered pair of regions. Memory grows with the pairs that occur, not with messages.
  */
 public final class DelayStatistics implements NetworkObserver {
     /** Beyond this, as between measured hosts, all pairs are taken together: nobody looks at a thousand boxes. */
@@ -25,32 +23,23 @@ public final class DelayStatistics implements NetworkObserver {
 
     private final List<String> regionKeys;
     private final int regions;
-    private final boolean byKind;
 
     private final NodePopulation population;
 
     // By pair, from x regions + to; null where nothing arrived.
     private final @Nullable DelayDistribution[] pairs;
-    // By kind.
-    private @Nullable DelayDistribution[] kinds = new DelayDistribution[8];
 
-    /** Deliveries that are not in the distributions yet, three words each. */
+    /** Deliveries that are not in the distributions yet, two words each. */
     private long[] waiting;
 
     private int waitingWords;
     private long batches;
 
     public DelayStatistics(NodePopulation population) {
-        this(population, true);
-    }
-
-    /** @param byKind false for one who never asks for a kind */
-    DelayStatistics(NodePopulation population, boolean byKind) {
-        this.byKind = byKind;
         List<String> keys =
                 population.preset().regions().stream().map(Region::key).toList();
         this.population = population;
-        waiting = new long[3 * BATCH];
+        waiting = new long[2 * BATCH];
         regionKeys = keys.size() > MOST_REGIONS ? List.of("anywhere") : keys;
         regions = regionKeys.size();
         pairs = new DelayDistribution[regions * regions];
@@ -70,27 +59,23 @@ public final class DelayStatistics implements NetworkObserver {
     @Override
     public void onDelivered(long timeNanos, int kind, int from, int to, int sizeBytes, long delayNanos) {
         waiting[waitingWords++] = (long) from << Integer.SIZE | to;
-        waiting[waitingWords++] = kind;
         waiting[waitingWords++] = delayNanos;
         if (waitingWords == waiting.length) {
             enterWaiting();
             if (++batches == BATCHES_OF_A_SHORT_RUN) {
-                waiting = new long[3 * LONG_BATCH];
+                waiting = new long[2 * LONG_BATCH];
             }
         }
     }
 
     private void enterWaiting() {
-        for (int at = 0; at < waitingWords; at += 3) {
+        for (int at = 0; at < waitingWords; at += 2) {
             int pair = population.regionOf((int) (waiting[at] >>> Integer.SIZE)) * regions
                     + population.regionOf((int) waiting[at]);
             waiting[at] = regions == 1 ? 0 : pair;
         }
-        for (int at = 0; at < waitingWords; at += 3) {
-            ofPair((int) waiting[at]).record(waiting[at + 2]);
-            if (byKind) {
-                ofKnownKind((int) waiting[at + 1]).record(waiting[at + 2]);
-            }
+        for (int at = 0; at < waitingWords; at += 2) {
+            ofPair((int) waiting[at]).record(waiting[at + 1]);
         }
         waitingWords = 0;
     }
@@ -104,18 +89,6 @@ public final class DelayStatistics implements NetworkObserver {
         return known;
     }
 
-    private DelayDistribution ofKnownKind(int kind) {
-        if (kind >= kinds.length) {
-            kinds = Arrays.copyOf(kinds, Math.max(kind + 1, 2 * kinds.length));
-        }
-        DelayDistribution known = kinds[kind];
-        if (known == null) {
-            known = new DelayDistribution();
-            kinds[kind] = known;
-        }
-        return known;
-    }
-
     /** Keys of the regions, in the order of their indices. */
     public List<String> regionKeys() {
         return regionKeys;
@@ -125,12 +98,6 @@ public final class DelayStatistics implements NetworkObserver {
     public DelayDistribution between(int fromRegion, int toRegion) {
         enterWaiting();
         return orEmpty(pairs[fromRegion * regions + toRegion]);
-    }
-
-    /** Delays of one kind of message; empty if nothing arrived. */
-    public DelayDistribution ofKind(int kind) {
-        enterWaiting();
-        return orEmpty(kind < kinds.length ? kinds[kind] : null);
     }
 
     /** All delays. */
@@ -147,30 +114,5 @@ public final class DelayStatistics implements NetworkObserver {
 
     private static DelayDistribution orEmpty(@Nullable DelayDistribution distribution) {
         return distribution == null ? new DelayDistribution() : distribution;
-    }
-
-    /**
-     * Adds what another replication saw.
-     *
-     * @throws IllegalArgumentException if its regions are others
-     */
-    public void add(DelayStatistics other) {
-        if (!regionKeys.equals(other.regionKeys)) {
-            throw new IllegalArgumentException("delays between " + String.join(", ", other.regionKeys)
-                    + " cannot be added to delays between " + String.join(", ", regionKeys));
-        }
-        other.enterWaiting();
-        for (int pair = 0; pair < pairs.length; pair++) {
-            DelayDistribution theirs = other.pairs[pair];
-            if (theirs != null) {
-                ofPair(pair).add(theirs);
-            }
-        }
-        for (int kind = 0; kind < other.kinds.length; kind++) {
-            DelayDistribution theirs = other.kinds[kind];
-            if (theirs != null) {
-                ofKnownKind(kind).add(theirs);
-            }
-        }
     }
 }

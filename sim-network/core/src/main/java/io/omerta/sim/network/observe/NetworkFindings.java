@@ -54,7 +54,7 @@ public final class NetworkFindings {
 
     public NetworkFindings(Network network) {
         this.network = network;
-        this.delays = new DelayStatistics(network.population(), false);
+        this.delays = new DelayStatistics(network.population());
         this.up = new NodesUp(network);
     }
 

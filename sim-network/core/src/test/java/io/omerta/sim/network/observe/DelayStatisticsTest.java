@@ -9,12 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.TestNetwork;
 import io.omerta.sim.network.TestNetworks;
-import io.omerta.sim.network.region.AccessType;
-import io.omerta.sim.network.region.DelayLaw;
-import io.omerta.sim.network.region.NetworkPreset;
-import io.omerta.sim.network.region.NodePlacement;
 import io.omerta.sim.network.region.NodePopulation;
-import io.omerta.sim.network.region.Region;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -58,17 +53,6 @@ final class DelayStatisticsTest {
     }
 
     @Test
-    void delaysAreKeptApartByKindOfMessage() {
-        DelayStatistics statistics = new DelayStatistics(TWO);
-        statistics.onDelivered(0, 0, 0, 1, 100, 1000);
-        statistics.onDelivered(0, 20, 0, 1, 100, 3000);
-        assertEquals(1000, statistics.ofKind(0).meanNanos());
-        assertEquals(3000, statistics.ofKind(20).meanNanos());
-        assertEquals(0, statistics.ofKind(19).count());
-        assertEquals(0, statistics.ofKind(99).count());
-    }
-
-    @Test
     void quantilesAreWithinOnePercent() {
         DelayStatistics statistics = of();
         for (long i = 1; i <= 1000; i++) {
@@ -92,20 +76,6 @@ final class DelayStatisticsTest {
     void anEmptyDistributionHasNoMean() {
         assertTrue(Double.isNaN(of().all().meanNanos()));
         assertEquals(0, of().all().quantileNanos(0.5));
-    }
-
-    @Test
-    void addingReplicationsGivesWhatOneWouldHaveSeen() {
-        long big = EventKernel.MAX_TIME_NANOS;
-        DelayStatistics sum = of(1000, big, 3_000_000);
-        sum.add(of(5000, big, big));
-        DelayStatistics whole = of(5000, big, big, 1000, big, 3_000_000);
-        assertEquals(whole.all().count(), sum.all().count());
-        assertEquals(whole.all().meanNanos(), sum.all().meanNanos());
-        assertEquals(whole.ofKind(0).count(), sum.ofKind(0).count());
-        for (double p = 0; p <= 1; p += 0.125) {
-            assertEquals(whole.all().quantileNanos(p), sum.all().quantileNanos(p));
-        }
     }
 
     @ParameterizedTest
@@ -132,7 +102,7 @@ final class DelayStatisticsTest {
         DelayStatistics plain = of(5, 1_000, 250_000_000, 3_600_000_000_000L);
         DelayDistribution packed = Objects.requireNonNull(plain.packed()[1]).unpacked();
         assertEquals(4, packed.count());
-        assertEquals(plain.ofKind(0).meanNanos(), packed.meanNanos());
+        assertEquals(plain.all().meanNanos(), packed.meanNanos());
         for (double p : new double[] {0, 0.25, 0.5, 0.75, 1}) {
             assertEquals(plain.between(0, 1).quantileNanos(p), packed.quantileNanos(p));
         }
@@ -140,23 +110,6 @@ final class DelayStatisticsTest {
         pooled.add(packed);
         assertEquals(8, pooled.count());
         assertEquals(packed.quantileNanos(1), pooled.quantileNanos(1));
-    }
-
-    @Test
-    void replicationsOfOtherRegionsCannotBeAdded() {
-        NetworkPreset other = new NetworkPreset(
-                "other",
-                "one region",
-                "made by hand",
-                List.of(new Region("moon", "Moon", 1, 1, 1)),
-                List.of(List.of(1.0)),
-                new DelayLaw.Constant(),
-                NetworkPreset.Assignment.QUOTA,
-                List.of(new AccessType("fast", "Fast", 1, 1, 1, 0, 0)),
-                List.of());
-        DelayStatistics onTheMoon =
-                new DelayStatistics(NodePopulation.of(other, List.of(new NodePlacement("n0", "moon", "fast"))));
-        assertThrows(IllegalArgumentException.class, () -> of().add(onTheMoon));
     }
 
     @Test

@@ -39,35 +39,6 @@ public record GossipSubSpec(
     /** Heartbeats before the first message, in which meshes settle. */
     static final int SETTLING = 10;
 
-    /** With the default router and score function. */
-    public GossipSubSpec(
-            int messages,
-            long intervalNanos,
-            int messageBytes,
-            int degree,
-            int lowDegree,
-            int highDegree,
-            int lazyDegree,
-            long heartbeatNanos,
-            boolean flood,
-            boolean scoring,
-            double withholding) {
-        this(
-                messages,
-                intervalNanos,
-                messageBytes,
-                degree,
-                lowDegree,
-                highDegree,
-                lazyDegree,
-                heartbeatNanos,
-                flood,
-                scoring,
-                withholding,
-                RouterOptions.defaults(degree, lowDegree),
-                ScoreParameters.defaults(intervalNanos));
-    }
-
     @Override
     public String type() {
         return "gossipsub";

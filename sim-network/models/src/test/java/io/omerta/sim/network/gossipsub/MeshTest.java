@@ -34,7 +34,20 @@ class MeshTest {
             }
         };
         return new Mesh(
-                new GossipSubSpec(1, SECOND, 1, 6, 5, 12, 6, SECOND, true, scoring, 0),
+                new GossipSubSpec(
+                        1,
+                        SECOND,
+                        1,
+                        6,
+                        5,
+                        12,
+                        6,
+                        SECOND,
+                        true,
+                        scoring,
+                        0,
+                        RouterOptions.defaults(6, 5),
+                        ScoreParameters.defaults(SECOND)),
                 peers,
                 new RandomStreams(1).stream("test"),
                 control,

@@ -29,11 +29,6 @@ public final class TakenOnce implements SessionCheck {
     private final Findings findings = new Findings();
     private final Predicate<PeerId> isFaulty;
 
-    /** Among honest nodes. */
-    public TakenOnce() {
-        this(peer -> false);
-    }
-
     /** @param isFaulty whether no check sees what a peer sends, which may be the same as often as it likes */
     public TakenOnce(Predicate<PeerId> isFaulty) {
         this.isFaulty = isFaulty;
