@@ -155,7 +155,7 @@ final class MaelstromOptions {
             lines.add("  directory: " + ProgramModel.quoted(directory));
         }
         lines.add("  command: " + command.stream().map(ProgramModel::quoted).toList());
-        lines.add("  files: []    # data that the node reads; its imports are found");
+        lines.add("  # files: [data.csv]    # data that the node reads; its imports are found");
         lines.add("  clients: {until: " + number(seconds) + " s, rate: " + number(rate) + timing(test, millis) + "}");
         lines.addAll(partitions());
         return lines.stream().collect(Collectors.joining("\n", "", "\n"));

@@ -6,5 +6,5 @@ network: {preset: omerta, nodes: 6, loss: off}    # three servers, then three cl
 workload:
   type: program
   command: [python3, model.py]
-  files: []    # other modules and data that model.py reads
+  # files: [lib/, data.csv]    # other modules and data that model.py reads
   clients: {type: register, count: 3, until: 10 s, timeout: 2 s}

@@ -18,6 +18,6 @@ economy:
       decides:
         type: program
         command: [python3, trader.py]
-        files: []
+        # files: [lib/, data.csv]    # other modules and data that trader.py reads
         settings: {patience_days: 360}
         attacker: true
