@@ -90,6 +90,12 @@ public interface EventKernel {
         return !moved.isEmpty() && cancel(handle);
     }
 
+    /** From within an event: the handle that it was scheduled with, or 0 if the kernel does not tell. */
+    @API(status = API.Status.INTERNAL)
+    default long currentHandle() {
+        return 0;
+    }
+
     /** Number of events that are scheduled and neither executed nor cancelled. */
     int pending();
 

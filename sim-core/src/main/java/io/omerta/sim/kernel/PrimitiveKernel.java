@@ -28,6 +28,7 @@ public final class PrimitiveKernel implements EventKernel {
     private long now;
     private long untilNanos;
     private long executed;
+    private long currentHandle;
     private int cancelledInQueue;
     private boolean running;
     private boolean stopped;
@@ -296,6 +297,7 @@ public final class PrimitiveKernel implements EventKernel {
             Object body = all.body(slot);
             now = time;
             executed++;
+            currentHandle = all.handle(slot);
             trace.record(time, source, all.counter(slot), type, target, a, b, c);
             all.free(slot);
             stopped = single;
@@ -306,6 +308,11 @@ public final class PrimitiveKernel implements EventKernel {
                 throw new SimulationFailure(time, describe(type, source, target, body), thrown);
             }
         }
+    }
+
+    @Override
+    public long currentHandle() {
+        return currentHandle;
     }
 
     @Override

@@ -56,6 +56,7 @@ public final class Lookahead {
     private boolean show(Visitor visitor, long timeNanos, int type, int node, long a, long b, @Nullable Object body) {
         if (states.isTimer(type)) {
             return states.isPresentLife(node, b)
+                    && !(body instanceof NodeStates.Overdue) // it may have been cancelled
                     && admits(node, timeNanos)
                     && visitor.onTimer(timeNanos, type, node, a, body);
         }

@@ -159,10 +159,9 @@ public final class Network {
 
     /**
      * Stops the timer for which {@link #startTimer} returned this handle. Any other number, such as 0 or the handle of a fault, a
-     * message or an expired timer, stops nothing.
+     * message or a timer that has fired, stops nothing. A timer that waits for its paused or busy node is stopped too.
      *
-     * @return false if nothing was stopped. A timer that expired while its node was paused or busy still fires; a {@link
-     *     NodeTimer} does not
+     * @return false if nothing was stopped
      */
     public boolean cancelTimer(long handle) {
         return states.cancelTimer(handle);

@@ -30,6 +30,10 @@ final class NodeStates {
     private final BitSet restarting = new BitSet();
 
     private final TreeMap<Integer, Deque<Held>> held = new TreeMap<>();
+
+    /** The nodes of timers that have run out and wait, by handle. They have left the event list, and are cancelled here. */
+    private final TreeMap<Long, Integer> overdue = new TreeMap<>();
+
     private final TreeMap<Integer, HeldMessageDropped> messageTypes = new TreeMap<>();
     private final List<NodeLifecycle> lifecycles = new ArrayList<>();
 
@@ -65,6 +69,9 @@ final class NodeStates {
     /** An event that waits at its node. */
     private record Held(
             int type, long a, long b, long c, @Nullable Object body) {}
+
+    /** The body of a timer that waits for its node, with the handle that its owner knows. */
+    record Overdue(long handle, @Nullable Object body) {}
 
     NodeStates(EventKernel kernel, Conditions conditions, int nodes, int heldLimit) {
         this.kernel = kernel;
@@ -138,14 +145,15 @@ final class NodeStates {
             if (pauses[node] > 0) {
                 // Timers are few and the node's own: the limit guards against messages.
                 held.computeIfAbsent(node, none -> new ArrayDeque<>())
-                        .add(new Held(type[0], payload, life, missed == null ? 0 : 1, body));
+                        .add(new Held(type[0], payload, life, missed == null ? 0 : 1, overdue(node, body)));
                 return;
             }
             TimerHandler.WithBody due = waited == 0 ? handler : late;
             if (processors != null && processors.isOccupied(node)) {
+                Overdue timer = overdue(node, body);
                 processors.addInput(
                         node,
-                        new Processors.Task(Processors.TIMER, () -> fire(name, due, node, payload, body), () -> {}));
+                        new Processors.Task(Processors.TIMER, () -> fire(name, due, node, payload, timer), () -> {}));
             } else {
                 fire(name, due, node, payload, body);
             }
@@ -154,7 +162,22 @@ final class NodeStates {
         return type[0];
     }
 
+    /** Keeps the timer whose event is being executed within reach of {@link #cancelTimer}. */
+    private Overdue overdue(int node, @Nullable Object body) {
+        if (body instanceof Overdue again) {
+            return again;
+        }
+        overdue.put(kernel.currentHandle(), node);
+        return new Overdue(kernel.currentHandle(), body);
+    }
+
     private void fire(String kind, TimerHandler.WithBody handler, int node, long payload, @Nullable Object body) {
+        if (body instanceof Overdue timer) {
+            if (overdue.remove(timer.handle()) != null) {
+                fire(kind, handler, node, payload, timer.body());
+            }
+            return;
+        }
         String name = body instanceof TimerHandler.Named named ? named.timerName() : kind;
         if (observer != null) {
             observer.onTimer(node, name);
@@ -199,7 +222,7 @@ final class NodeStates {
     }
 
     boolean cancelTimer(long handle) {
-        return kernel.cancelOfTypes(handle, timerTypes);
+        return kernel.cancelOfTypes(handle, timerTypes) || (!overdue.isEmpty() && overdue.remove(handle) != null);
     }
 
     long startTimer(int node, int timerKind, long delayNanos, long payload, @Nullable Object body) {
@@ -239,6 +262,7 @@ final class NodeStates {
     void crash(int node, boolean durableStateLost) {
         conditions.trouble(node);
         incarnation[node]++;
+        overdue.values().removeIf(owner -> owner == node);
         restarting.clear(node);
         boolean wasUp = crashes[node]++ == 0;
         Deque<Held> queue = held.getOrDefault(node, new ArrayDeque<>());

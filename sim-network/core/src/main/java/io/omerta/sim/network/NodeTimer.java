@@ -13,7 +13,7 @@ public final class NodeTimer {
     private final int kind;
     private final long[] handles;
 
-    /** Identifies the current start: a timer that expired during a pause has left the event list and cannot be cancelled. */
+    /** Numbers the starts. It is the payload of the timer, and so a part of stored traces. */
     private final long[] generations;
 
     NodeTimer(NodeStates states, int nodes, String name, IntConsumer onExpiry) {
@@ -22,11 +22,7 @@ public final class NodeTimer {
         this.generations = new long[nodes];
         this.kind = states.timerKind(
                 name,
-                (node, generation, body) -> {
-                    if (generation == generations[node]) {
-                        onExpiry.accept(node);
-                    }
-                },
+                (node, generation, body) -> onExpiry.accept(node),
                 null);
     }
 

@@ -41,9 +41,6 @@ final class Member {
 
     private long[] handles = {};
 
-    /** By timer: how often it was stopped after it had run out, while it waited for the end of a pause. */
-    private int[] overtaken = {};
-
     Member(Session session, int place, int node, PeerId peer, TransactionSpec transaction, String role) {
         this.session = session;
         this.place = place;
@@ -91,7 +88,6 @@ final class Member {
             int before = deadlines.length;
             deadlines = Arrays.copyOf(deadlines, timer + 1);
             handles = Arrays.copyOf(handles, timer + 1);
-            overtaken = Arrays.copyOf(overtaken, timer + 1);
             Arrays.fill(deadlines, before, timer + 1, NONE);
         }
         deadlines[timer] = deadlineNanos;
@@ -105,25 +101,6 @@ final class Member {
         }
         deadlines[timer] = NONE;
         return handles[timer];
-    }
-
-    /** A timer was stopped too late to keep it from firing. */
-    void overtake(int timer) {
-        overtaken[timer]++;
-    }
-
-    /** A timer fires; false if it is one that was stopped, though it may have been started anew since. */
-    boolean fires(int timer) {
-        if (overtaken[timer] > 0) {
-            overtaken[timer]--;
-            return false;
-        }
-        return disarm(timer) >= 0;
-    }
-
-    /** Its node has crashed: nothing waits there any more. */
-    void crash() {
-        Arrays.fill(overtaken, 0);
     }
 
     boolean isArmed(int timer) {

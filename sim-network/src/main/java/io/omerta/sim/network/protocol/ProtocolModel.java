@@ -219,7 +219,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     }
 
     private void expire(@Nullable Member member, int timer) {
-        if (member != null && member.fires(timer)) {
+        if (member != null && member.disarm(timer) >= 0) {
             step(member, new MachineInput.Expired(timer));
             finishRecovery(member);
         }
@@ -267,8 +267,8 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     private void stop(Member member, int timer) {
         long handle = member.disarm(timer);
-        if (handle >= 0 && !network.cancelTimer(handle)) {
-            member.overtake(timer);
+        if (handle >= 0) {
+            network.cancelTimer(handle);
         }
     }
 
@@ -311,7 +311,6 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     @Override
     public void onCrash(int node, boolean durableStateLost) {
         for (Member member : atNode.get(node)) {
-            member.crash();
             boolean wasUp = member.up;
             member.setUp(false);
             if (durableStateLost) {

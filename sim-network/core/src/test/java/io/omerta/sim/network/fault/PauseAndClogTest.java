@@ -144,14 +144,39 @@ final class PauseAndClogTest {
     }
 
     @Test
-    void aTimerThatRanOutDuringAPauseCanNoLongerBeStopped() {
+    void aTimerThatRanOutDuringAPauseCanStillBeStopped() {
         TestNetwork network = network(pause(0, UNTIL));
         long ranOut = network.startTimer(1, MILLIS, 1);
         long running = network.startTimer(1, UNTIL + 1, 2);
         network.kernel().runUntil(2 * MILLIS);
+        assertTrue(network.network().cancelTimer(ranOut));
         assertFalse(network.network().cancelTimer(ranOut));
         assertTrue(network.network().cancelTimer(running));
         network.run();
-        assertEquals(List.of(new TestNetwork.Firing(UNTIL, 1, 1)), network.firings());
+        assertEquals(List.of(), network.firings());
+    }
+
+    @Test
+    void aTimerThatWaitedStopsOneThatWaitedBehindIt() {
+        TestNetwork network = network(pause(0, UNTIL));
+        long second = network.startTimer(1, 2 * MILLIS, 2);
+        long third = network.startTimer(1, 3 * MILLIS, 3);
+        int stopping = network.network()
+                .timerKind("stop", (node, handle) -> assertTrue(network.network().cancelTimer(handle)));
+        network.network().startTimer(1, stopping, MILLIS, second);
+        network.run();
+        assertEquals(List.of(new TestNetwork.Firing(UNTIL, 1, 3)), network.firings());
+        assertFalse(network.network().cancelTimer(third));
+    }
+
+    @Test
+    void aTimerThatRanOutWhileItsNodeWasBusyCanStillBeStopped() {
+        TestNetwork network = network();
+        long ranOut = network.startTimer(1, MILLIS, 1);
+        network.network().busy(1, UNTIL);
+        network.kernel().runUntil(2 * MILLIS);
+        assertTrue(network.network().cancelTimer(ranOut));
+        network.run();
+        assertEquals(List.of(), network.firings());
     }
 }
