@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -103,5 +104,36 @@ final class PluginFolderTest {
 
     private void expect(int exit, String... arguments) {
         assertEquals(exit, Omerta.run(transcript.terminal(), arguments), () -> transcript.out() + transcript.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plugins: [Mark.java]", "variants: [{name: own, set: {plugins: [Mark.java]}}]"})
+    void listingAFolderRunsNoPlugin(String plugins) throws IOException {
+        Path mark = folder.resolve("mark");
+        Files.writeString(folder.resolve("Mark.java"), """
+                import io.omerta.sim.network.workload.*;
+                import io.omerta.sim.schema.UnionSchema.Kind;
+                import java.util.List;
+
+                public final class Mark implements WorkloadKinds {
+                    static { new java.io.File("%s").mkdir(); }
+
+                    public List<Kind<? extends WorkloadSpec>> kinds() { return List.of(); }
+                }
+                """.formatted(mark));
+        Path file = Files.writeString(folder.resolve("s.yaml"), """
+                schema_version: 3
+                title: Marked
+                duration: 10 s
+                network: {preset: omerta, nodes: 5}
+                workload: {type: ping}
+                """ + plugins);
+
+        expect(0, "list", folder.toString());
+        assertFalse(Files.exists(mark));
+        assertTrue(transcript.out().contains("Marked (not checked; omerta validate "), transcript.out());
+
+        expect(0, "validate", file.toString());
+        assertTrue(Files.exists(mark));
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,7 +36,7 @@ public final class ListCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Folder, whose files are also validated (default: the built-in scenarios).")
+            description = "Folder, whose files are also validated unless they have plug-ins (default: the built-in scenarios).")
     private Path folder = Path.of("");
 
     @Option(names = "--json", description = "Print machine-readable JSON.")
@@ -45,8 +46,12 @@ public final class ListCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    /** A scenario, or why it is none. */
-    private record Entry(String file, String title, boolean valid) {}
+    /**
+     * A scenario, or why it is none.
+     *
+     * @param valid null if only its plug-ins can tell
+     */
+    private record Entry(String file, String title, @Nullable Boolean valid) {}
 
     @Override
     public Integer call() throws IOException {
@@ -123,10 +128,16 @@ public final class ListCommand implements Callable<Integer> {
             if (SuiteLoader.isSuite(file)) {
                 return new Entry(file.toString(), SuiteLoader.load(file).title() + " (suite)", true);
             }
-            return new Entry(
-                    file.toString(), ScenarioLoader.load(file, List.of()).title(), true);
+            return ScenarioLoader.loadWithoutPlugins(file)
+                    .map(scenario -> new Entry(file.toString(), scenario.title(), true))
+                    .orElseGet(() -> unchecked(file));
         } catch (InvalidInputException e) {
             return new Entry(file.toString(), "not valid: omerta validate " + file, false);
         }
+    }
+
+    private static Entry unchecked(Path file) {
+        String title = FileTitle.of(file).map(own -> own.text() + " ").orElse("");
+        return new Entry(file.toString(), title + "(not checked; omerta validate " + file + " runs its plug-ins)", null);
     }
 }

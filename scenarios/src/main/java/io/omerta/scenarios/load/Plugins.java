@@ -40,6 +40,11 @@ final class Plugins {
     /** @param placed its absolute path and its hash */
     private record Listed(YamlNode.Scalar name, PluginContent content, InputFile placed) {}
 
+    /** A scenario that must run no code cannot be read to its end. */
+    static final class Needed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     private Plugins() {}
 
     /** What a scenario can name with the plug-ins that it lists; without them after a problem. */
@@ -48,6 +53,9 @@ final class Plugins {
                 scenario instanceof YamlNode.Mapping mapping ? mapping.find(ScenarioSchema.PLUGINS.name()) : null;
         if (entry == null || !(entry.value() instanceof YamlNode.Sequence list)) {
             return Extensions.shipped(); // what is no list is reported with the other keys
+        }
+        if (!list.items().isEmpty() && !files.folder().runsPlugins()) {
+            throw new Needed();
         }
         List<Listed> plugins = new ArrayList<>();
         for (YamlNode item : list.items()) {

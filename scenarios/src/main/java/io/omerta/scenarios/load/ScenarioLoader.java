@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -115,6 +116,22 @@ public final class ScenarioLoader {
             return new ScenarioLoader(folder, pointsOnDemand, lost).read(file.toString(), text, overrides);
         } catch (InvalidInputException e) {
             throw Refusal.ofFile(file, e);
+        }
+    }
+
+    /**
+     * Reads a scenario file without running any code of its author.
+     *
+     * @return empty if it, or one of its variants or points, has plug-ins
+     * @throws InvalidInputException with every problem of the file, in order of position
+     */
+    @API(status = API.Status.INTERNAL)
+    public static Optional<Scenario> loadWithoutPlugins(Path file) {
+        ScenarioFolder folder = ScenarioFolder.withoutPlugins(file.resolveSibling(""));
+        try {
+            return Optional.of(load(file, folder, List.of(), false, new LostChanges()));
+        } catch (Plugins.Needed needed) {
+            return Optional.empty();
         }
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioFolder {
     private final Path path;
     private final boolean isOfStoredRun;
+    private final boolean runsPlugins;
     private final Map<Path, byte[]> contents = new TreeMap<>();
     private final Map<Path, String> hashes = new TreeMap<>();
     private final Map<Path, List<Path>> listings = new TreeMap<>();
@@ -28,23 +29,35 @@ public final class ScenarioFolder {
     }
 
     public ScenarioFolder(Path path) {
-        this(path, false);
+        this(path, false, true);
     }
 
-    private ScenarioFolder(Path path, boolean isOfStoredRun) {
+    private ScenarioFolder(Path path, boolean isOfStoredRun, boolean runsPlugins) {
         this.path = path;
         this.isOfStoredRun = isOfStoredRun;
+        this.runsPlugins = runsPlugins;
     }
 
     /** For a scenario that has run already, and so must open with values that a new one may not have. */
     @API(status = API.Status.INTERNAL)
     public static ScenarioFolder ofStoredRun(Path path) {
-        return new ScenarioFolder(path, true);
+        return new ScenarioFolder(path, true, true);
     }
 
     @API(status = API.Status.INTERNAL)
     public boolean isOfStoredRun() {
         return isOfStoredRun;
+    }
+
+    /** For a scenario that is only described, and so must run no code. */
+    @API(status = API.Status.INTERNAL)
+    public static ScenarioFolder withoutPlugins(Path path) {
+        return new ScenarioFolder(path, false, false);
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public boolean runsPlugins() {
+        return runsPlugins;
     }
 
     /** Of the folder in which a file lies. */
