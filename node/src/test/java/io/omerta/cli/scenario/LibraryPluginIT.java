@@ -3,7 +3,10 @@ package io.omerta.cli.scenario;
 import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.run.folder.RunInputs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -148,5 +151,31 @@ class LibraryPluginIT {
         String saved = output.replaceFirst("(?s).* view (~/logged-error\\S+).*", "$1");
         String page = quietly("view " + saved + " --out ~/out").replaceFirst("(?s).*?~/(\\S+\\.html).*", "$1");
         assertSays(user.recording(page), "ERROR Dispenser: lost its roll");
+    }
+
+    @Test
+    void whatAManifestNamesIsRecordedToo() throws IOException {
+        Files.createDirectory(user.folder().resolve("lib"));
+        jar("lib/real one.jar", 1);
+        naming("lib/between.jar", "real%20one.jar ../tickets.jar");
+        naming("tickets.jar", "lib/between.jar missing.jar");
+        String before = identity();
+        quietly("run ~/s.yaml");
+
+        jar("lib/real one.jar", 2);
+        assertNotEquals(before, identity());
+        Files.delete(user.folder().resolve("lib/real one.jar"));
+        assertSays(quietly("replay ~/out/latest"), "identical");
+    }
+
+    /** Writes a jar that has only a manifest. */
+    private void naming(String jar, String classPath) throws IOException {
+        Path manifest = user.write("manifest", "Class-Path: " + classPath + "\n");
+        tool("jar", "cfm", user.folder().resolve(jar).toString(), manifest.toString());
+    }
+
+    /** What a sweep compares before it reuses a result. */
+    private String identity() {
+        return RunInputs.identity(ScenarioLoader.load(user.folder().resolve("s.yaml"), List.of()));
     }
 }

@@ -37,8 +37,8 @@ final class Plugins {
     /** By place and content, so that a hunt that loads a scenario thousands of times loads its classes once. */
     private static final Map<List<InputFile>, Extensions> KNOWN = new RecentlyUsed<>(MOST_REMEMBERED);
 
-    /** @param placed its absolute path and its hash */
-    private record Listed(YamlNode.Scalar name, PluginContent content, InputFile placed) {}
+    /** @param placed the absolute paths and hashes of it and of the libraries that it names */
+    private record Listed(YamlNode.Scalar name, PluginContent content, List<InputFile> placed) {}
 
     /** A scenario that must run no code cannot be read to its end. */
     static final class Needed extends RuntimeException {
@@ -62,16 +62,20 @@ final class Plugins {
             if (item instanceof YamlNode.Scalar scalar && scalar.isText()) {
                 try {
                     Path path = files.directory().resolve(scalar.text());
-                    Optional<String> refusal = Confinement.againstRunning(path);
+                    PluginContent content = new PluginContent(path, files.folder());
+                    Optional<String> refusal = Confinement.againstRunning(path)
+                            .or(() -> content.libraries().stream()
+                                    .flatMap(library -> Confinement.againstRunning(library).stream())
+                                    .findFirst());
                     if (refusal.isPresent()) {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" is not run", refusal.get());
                         continue;
                     }
-                    PluginContent content = new PluginContent(path, files.folder());
-                    String hash = content.sha256();
-                    files.inputs().add(new InputFile(scalar.text(), hash));
-                    plugins.add(new Listed(
-                            scalar, content, new InputFile(path.toAbsolutePath().toString(), hash)));
+                    List<InputFile> placed = new ArrayList<>(List.of(record(scalar.text(), files)));
+                    for (Path library : content.libraries()) {
+                        placed.add(record(nameOf(library, files), files));
+                    }
+                    plugins.add(new Listed(scalar, content, placed));
                 } catch (IOException | InvalidPathException e) {
                     problems.add(
                             item.span(), "there is no plug-in \"" + scalar.text() + "\"", hint(files, scalar.text()));
@@ -84,6 +88,20 @@ final class Plugins {
             problems.add(entry.value().span(), String.valueOf(unusable.getMessage()), "");
             return Extensions.shipped();
         }
+    }
+
+    /** Adds code to the scenario's inputs, and returns it with its absolute path. */
+    private static InputFile record(String name, FilesBeside files) throws IOException {
+        Path path = files.directory().resolve(name);
+        String hash = new PluginContent(path, files.folder()).sha256();
+        files.inputs().add(new InputFile(name, hash));
+        return new InputFile(path.toAbsolutePath().toString(), hash);
+    }
+
+    /** Absolute outside the scenario's folder, since a path upwards would go astray if that folder is a link. */
+    private static String nameOf(Path library, FilesBeside files) {
+        Path home = files.directory().toAbsolutePath().normalize();
+        return library.startsWith(home) ? "./" + home.relativize(library) : library.toString();
     }
 
     /**
@@ -128,7 +146,7 @@ final class Plugins {
 
     @SuppressWarnings("resource") // its classes are in use for as long as anything was made of them
     private static Extensions extensions(List<Listed> plugins, Problems problems) {
-        List<InputFile> key = plugins.stream().map(Listed::placed).toList();
+        List<InputFile> key = plugins.stream().flatMap(each -> each.placed().stream()).toList();
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(key);
             if (known == null) {

@@ -48,6 +48,11 @@ public record PluginContent(Path path, ScenarioFolder folder) {
         return TextFile.ofText(all.toString()).sha256();
     }
 
+    /** The jars and folders that the {@code Class-Path} of its manifest names, directly or not, as absolute paths. */
+    public List<Path> libraries() {
+        return folder.listing(path.resolve("Class-Path"), () -> ManifestLibraries.of(path));
+    }
+
     /** Writes it under another name, as the file or the folder that it is. */
     public void copyTo(Path other) throws IOException {
         for (Path file : files()) {

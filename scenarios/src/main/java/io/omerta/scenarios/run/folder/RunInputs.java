@@ -56,7 +56,7 @@ public final class RunInputs {
      */
     static RunInputs keep(Scenario scenario, Path run) throws IOException {
         RunInputs inputs = new RunInputs(scenario, run);
-        if (ProgramSpec.occursIn(scenario)) {
+        if (ProgramSpec.occursIn(scenario) || inputs.hasJarThatNamesLibraries()) {
             inputs.placeAsTree();
         } else {
             inputs.placeProtocols();
@@ -94,7 +94,13 @@ public final class RunInputs {
         return lines.toString();
     }
 
-    /** A program finds its files by relative paths, so all keep their places below their common folder. */
+    private boolean hasJarThatNamesLibraries() {
+        return ShippedFiles.others(scenario).stream()
+                .map(file -> new PluginContent(directory().resolve(file.path()), scenario.folder()))
+                .anyMatch(plugin -> !plugin.libraries().isEmpty());
+    }
+
+    /** A program or a manifest finds its files by relative paths, so all keep their places below their common folder. */
     private void placeAsTree() throws IOException {
         List<String> files =
                 ShippedFiles.others(scenario).stream().map(InputFile::path).toList();
