@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.run.folder.RunInputs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,5 +179,19 @@ class LibraryPluginIT {
     /** What a sweep compares before it reuses a result. */
     private String identity() {
         return RunInputs.identity(ScenarioLoader.load(user.folder().resolve("s.yaml"), List.of()));
+    }
+
+    @Test
+    void anotherVersionOfALibraryOfOmertaIsNamedButTheSameIsNot() throws IOException, URISyntaxException {
+        Path source = user.write("old/Marker.java", "package org.slf4j; public interface Marker {}");
+        String classes = user.folder().resolve("old/classes").toString();
+        tool("javac", "-proc:none", "-d", classes, source.toString());
+        tool("jar", "cf", user.folder().resolve("slf4j-old.jar").toString(), "-C", classes, ".");
+        Path same = Path.of(JsonFactory.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        assertSays(
+                quietly("run ~/s.yaml", "plugins+=slf4j-old.jar"),
+                "own version of org.slf4j.Marker and its library runs instead of that in slf4j-old.jar");
+        assertFalse(quietly("run ~/s.yaml", "plugins+=" + same).contains("own version"));
     }
 }

@@ -3,12 +3,18 @@ package io.omerta.scenarios.load.plugin;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.ZipException;
 
 /**
  * Finds classes of plug-ins that would never run, since Java takes the first of a name: the program's, or that of an earlier plug-in.
@@ -31,6 +37,35 @@ public final class HiddenClasses {
         try (FileSystem jar = FileSystems.newFileSystem(classes)) {
             refuseIn(plugin, jar.getPath("/"), false);
         }
+    }
+
+    /** The first class of a jar or a folder of classes of which the program has another version. */
+    public static Optional<String> firstBehindProgram(Path classes) throws IOException {
+        if (Files.isDirectory(classes)) {
+            return firstBehindProgramIn(classes);
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(classes)) {
+            return firstBehindProgramIn(jar.getPath("/"));
+        } catch (ZipException | ProviderNotFoundException noJar) {
+            return Optional.empty(); // a manifest may name any file
+        }
+    }
+
+    private static Optional<String> firstBehindProgramIn(Path root) throws IOException {
+        for (String name : PluginSources.classNames(root)) {
+            String file = name.replace('.', '/') + ".class";
+            URL own = name.contains("-") ? null : HiddenClasses.class.getResource("/" + file);
+            // One version of a library may hold a class twice, for two versions of Java.
+            if (own == null || own.getPath().contains("META-INF/versions/") || !Files.isRegularFile(root.resolve(file))) {
+                continue;
+            }
+            try (InputStream content = own.openStream()) {
+                if (!Arrays.equals(content.readAllBytes(), Files.readAllBytes(root.resolve(file)))) {
+                    return Optional.of(name);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private void refuseIn(Path plugin, Path root, boolean isSources) throws IOException {
