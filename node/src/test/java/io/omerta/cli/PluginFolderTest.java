@@ -87,8 +87,7 @@ final class PluginFolderTest {
         if (plugin.equals("link")) {
             Files.createSymbolicLink(folder.resolve(plugin), folder.resolve("token"));
         }
-        String text =
-                """
+        String text = """
                 schema_version: 1
                 name: token
                 plugins: [%s]

@@ -36,7 +36,8 @@ public final class ListCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Folder, whose files are also validated unless they have plug-ins (default: the built-in scenarios).")
+            description =
+                    "Folder, whose files are also validated unless they have plug-ins (default: the built-in scenarios).")
     private Path folder = Path.of("");
 
     @Option(names = "--json", description = "Print machine-readable JSON.")
@@ -51,7 +52,8 @@ public final class ListCommand implements Callable<Integer> {
      *
      * @param valid null if only its plug-ins can tell
      */
-    private record Entry(String file, String title, @Nullable Boolean valid) {}
+    private record Entry(
+            String file, String title, @Nullable Boolean valid) {}
 
     @Override
     public Integer call() throws IOException {
@@ -138,6 +140,7 @@ public final class ListCommand implements Callable<Integer> {
 
     private static Entry unchecked(Path file) {
         String title = FileTitle.of(file).map(own -> own.text() + " ").orElse("");
-        return new Entry(file.toString(), title + "(not checked; omerta validate " + file + " runs its plug-ins)", null);
+        return new Entry(
+                file.toString(), title + "(not checked; omerta validate " + file + " runs its plug-ins)", null);
     }
 }

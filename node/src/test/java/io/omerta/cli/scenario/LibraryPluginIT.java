@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An existing library as a jar, beside the source of its adapter. */
 class LibraryPluginIT {
-    private static final String LIBRARY =
-            """
+    private static final String LIBRARY = """
             package tickets;
 
             public class Dispenser {
@@ -42,8 +41,7 @@ class LibraryPluginIT {
             }
             """;
 
-    private static final String ADAPTER =
-            """
+    private static final String ADAPTER = """
             import io.omerta.sim.network.client.*;
             import io.omerta.sim.network.workload.*;
             import io.omerta.sim.schema.UnionSchema.Kind;
@@ -71,9 +69,7 @@ class LibraryPluginIT {
         user = new Workspace(folder);
         jar("tickets.jar", 1);
         user.write("Adapter.java", ADAPTER);
-        user.write(
-                "s.yaml",
-                """
+        user.write("s.yaml", """
                 schema_version: 3
                 plugins: [Adapter.java, tickets.jar]
                 replications: 1
@@ -187,7 +183,11 @@ class LibraryPluginIT {
         String classes = user.folder().resolve("old/classes").toString();
         tool("javac", "-proc:none", "-d", classes, source.toString());
         tool("jar", "cf", user.folder().resolve("slf4j-old.jar").toString(), "-C", classes, ".");
-        Path same = Path.of(JsonFactory.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path same = Path.of(JsonFactory.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
 
         assertSays(
                 quietly("run ~/s.yaml", "plugins+=slf4j-old.jar"),

@@ -162,7 +162,8 @@ final class Plugins {
         return new Warning(
                 WarningId.UNUSED_SETTING,
                 "Omerta's own version of " + className + " and its library runs instead of that in "
-                        + library.getFileName() + "; leave that library out, or relocate its packages to test your version,"
+                        + library.getFileName()
+                        + "; leave that library out, or relocate its packages to test your version,"
                         + " for example with Maven's Shade plug-in");
     }
 
@@ -179,7 +180,8 @@ final class Plugins {
 
     @SuppressWarnings("resource") // its classes are in use for as long as anything was made of them
     private static Extensions extensions(List<Listed> plugins, Problems problems) {
-        List<InputFile> key = plugins.stream().flatMap(each -> each.placed().stream()).toList();
+        List<InputFile> key =
+                plugins.stream().flatMap(each -> each.placed().stream()).toList();
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(key);
             if (known == null) {

@@ -56,7 +56,9 @@ public final class HiddenClasses {
             String file = name.replace('.', '/') + ".class";
             URL own = name.contains("-") ? null : HiddenClasses.class.getResource("/" + file);
             // One version of a library may hold a class twice, for two versions of Java.
-            if (own == null || own.getPath().contains("META-INF/versions/") || !Files.isRegularFile(root.resolve(file))) {
+            if (own == null
+                    || own.getPath().contains("META-INF/versions/")
+                    || !Files.isRegularFile(root.resolve(file))) {
                 continue;
             }
             try (InputStream content = own.openStream()) {

@@ -43,7 +43,9 @@ final class ManifestLibraries {
         try (JarFile opened = new JarFile(jar.toFile())) {
             Manifest manifest = opened.getManifest();
             String urls = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            return urls == null || urls.isBlank() ? List.of() : List.of(urls.strip().split("\\s+"));
+            return urls == null || urls.isBlank()
+                    ? List.of()
+                    : List.of(urls.strip().split("\\s+"));
         } catch (IOException noJar) {
             return List.of();
         }

@@ -20,10 +20,7 @@ public final class NodeTimer {
         this.states = states;
         this.handles = new long[nodes];
         this.generations = new long[nodes];
-        this.kind = states.timerKind(
-                name,
-                (node, generation, body) -> onExpiry.accept(node),
-                null);
+        this.kind = states.timerKind(name, (node, generation, body) -> onExpiry.accept(node), null);
     }
 
     /**

@@ -162,7 +162,8 @@ final class PauseAndClogTest {
         long second = network.startTimer(1, 2 * MILLIS, 2);
         long third = network.startTimer(1, 3 * MILLIS, 3);
         int stopping = network.network()
-                .timerKind("stop", (node, handle) -> assertTrue(network.network().cancelTimer(handle)));
+                .timerKind(
+                        "stop", (node, handle) -> assertTrue(network.network().cancelTimer(handle)));
         network.network().startTimer(1, stopping, MILLIS, second);
         network.run();
         assertEquals(List.of(new TestNetwork.Firing(UNTIL, 1, 3)), network.firings());
