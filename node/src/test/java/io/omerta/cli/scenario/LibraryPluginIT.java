@@ -3,10 +3,15 @@ package io.omerta.cli.scenario;
 import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.run.folder.RunInputs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An existing library as a jar, beside the source of its adapter. */
 class LibraryPluginIT {
-    private static final String LIBRARY =
-            """
+    private static final String LIBRARY = """
             package tickets;
 
             public class Dispenser {
@@ -37,8 +41,7 @@ class LibraryPluginIT {
             }
             """;
 
-    private static final String ADAPTER =
-            """
+    private static final String ADAPTER = """
             import io.omerta.sim.network.client.*;
             import io.omerta.sim.network.workload.*;
             import io.omerta.sim.schema.UnionSchema.Kind;
@@ -66,9 +69,7 @@ class LibraryPluginIT {
         user = new Workspace(folder);
         jar("tickets.jar", 1);
         user.write("Adapter.java", ADAPTER);
-        user.write(
-                "s.yaml",
-                """
+        user.write("s.yaml", """
                 schema_version: 3
                 plugins: [Adapter.java, tickets.jar]
                 replications: 1
@@ -148,5 +149,49 @@ class LibraryPluginIT {
         String saved = output.replaceFirst("(?s).* view (~/logged-error\\S+).*", "$1");
         String page = quietly("view " + saved + " --out ~/out").replaceFirst("(?s).*?~/(\\S+\\.html).*", "$1");
         assertSays(user.recording(page), "ERROR Dispenser: lost its roll");
+    }
+
+    @Test
+    void whatAManifestNamesIsRecordedToo() throws IOException {
+        Files.createDirectory(user.folder().resolve("lib"));
+        jar("lib/real one.jar", 1);
+        naming("lib/between.jar", "real%20one.jar ../tickets.jar");
+        naming("tickets.jar", "lib/between.jar missing.jar");
+        String before = identity();
+        quietly("run ~/s.yaml");
+
+        jar("lib/real one.jar", 2);
+        assertNotEquals(before, identity());
+        Files.delete(user.folder().resolve("lib/real one.jar"));
+        assertSays(quietly("replay ~/out/latest"), "identical");
+    }
+
+    /** Writes a jar that has only a manifest. */
+    private void naming(String jar, String classPath) throws IOException {
+        Path manifest = user.write("manifest", "Class-Path: " + classPath + "\n");
+        tool("jar", "cfm", user.folder().resolve(jar).toString(), manifest.toString());
+    }
+
+    /** What a sweep compares before it reuses a result. */
+    private String identity() {
+        return RunInputs.identity(ScenarioLoader.load(user.folder().resolve("s.yaml"), List.of()));
+    }
+
+    @Test
+    void anotherVersionOfALibraryOfOmertaIsNamedButTheSameIsNot() throws IOException, URISyntaxException {
+        Path source = user.write("old/Marker.java", "package org.slf4j; public interface Marker {}");
+        String classes = user.folder().resolve("old/classes").toString();
+        tool("javac", "-proc:none", "-d", classes, source.toString());
+        tool("jar", "cf", user.folder().resolve("slf4j-old.jar").toString(), "-C", classes, ".");
+        Path same = Path.of(JsonFactory.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+
+        assertSays(
+                quietly("run ~/s.yaml", "plugins+=slf4j-old.jar"),
+                "own version of org.slf4j.Marker and its library runs instead of that in slf4j-old.jar");
+        assertFalse(quietly("run ~/s.yaml", "plugins+=" + same).contains("own version"));
     }
 }

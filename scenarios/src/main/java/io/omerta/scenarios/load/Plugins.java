@@ -7,6 +7,8 @@ import io.omerta.scenarios.load.plugin.PluginContent;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.InputNotes;
 import io.omerta.sim.schema.text.NearestMatch;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /** The jars, folders of classes, and Java sources that a scenario brings along. */
@@ -37,8 +40,16 @@ final class Plugins {
     /** By place and content, so that a hunt that loads a scenario thousands of times loads its classes once. */
     private static final Map<List<InputFile>, Extensions> KNOWN = new RecentlyUsed<>(MOST_REMEMBERED);
 
-    /** @param placed its absolute path and its hash */
-    private record Listed(YamlNode.Scalar name, PluginContent content, InputFile placed) {}
+    /** What each reading with these plug-ins has to tell; guarded by {@link #KNOWN}. */
+    private static final Map<Extensions, List<Warning>> HIDDEN = new WeakHashMap<>();
+
+    /** @param placed the absolute paths and hashes of it and of the libraries that it names */
+    private record Listed(YamlNode.Scalar name, PluginContent content, List<InputFile> placed) {}
+
+    /** A scenario that must run no code cannot be read to its end. */
+    static final class Needed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     private Plugins() {}
 
@@ -49,21 +60,28 @@ final class Plugins {
         if (entry == null || !(entry.value() instanceof YamlNode.Sequence list)) {
             return Extensions.shipped(); // what is no list is reported with the other keys
         }
+        if (!list.items().isEmpty() && !files.folder().runsPlugins()) {
+            throw new Needed();
+        }
         List<Listed> plugins = new ArrayList<>();
         for (YamlNode item : list.items()) {
             if (item instanceof YamlNode.Scalar scalar && scalar.isText()) {
                 try {
                     Path path = files.directory().resolve(scalar.text());
-                    Optional<String> refusal = Confinement.againstRunning(path);
+                    PluginContent content = new PluginContent(path, files.folder());
+                    Optional<String> refusal = Confinement.againstRunning(path)
+                            .or(() -> content.libraries().stream()
+                                    .flatMap(library -> Confinement.againstRunning(library).stream())
+                                    .findFirst());
                     if (refusal.isPresent()) {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" is not run", refusal.get());
                         continue;
                     }
-                    PluginContent content = new PluginContent(path, files.folder());
-                    String hash = content.sha256();
-                    files.inputs().add(new InputFile(scalar.text(), hash));
-                    plugins.add(new Listed(
-                            scalar, content, new InputFile(path.toAbsolutePath().toString(), hash)));
+                    List<InputFile> placed = new ArrayList<>(List.of(record(scalar.text(), files)));
+                    for (Path library : content.libraries()) {
+                        placed.add(record(nameOf(library, files), files));
+                    }
+                    plugins.add(new Listed(scalar, content, placed));
                 } catch (IOException | InvalidPathException e) {
                     problems.add(
                             item.span(), "there is no plug-in \"" + scalar.text() + "\"", hint(files, scalar.text()));
@@ -76,6 +94,20 @@ final class Plugins {
             problems.add(entry.value().span(), String.valueOf(unusable.getMessage()), "");
             return Extensions.shipped();
         }
+    }
+
+    /** Adds code to the scenario's inputs, and returns it with its absolute path. */
+    private static InputFile record(String name, FilesBeside files) throws IOException {
+        Path path = files.directory().resolve(name);
+        String hash = new PluginContent(path, files.folder()).sha256();
+        files.inputs().add(new InputFile(name, hash));
+        return new InputFile(path.toAbsolutePath().toString(), hash);
+    }
+
+    /** Absolute outside the scenario's folder, since a path upwards would go astray if that folder is a link. */
+    private static String nameOf(Path library, FilesBeside files) {
+        Path home = files.directory().toAbsolutePath().normalize();
+        return library.startsWith(home) ? "./" + home.relativize(library) : library.toString();
     }
 
     /**
@@ -107,6 +139,34 @@ final class Plugins {
         }
     }
 
+    /** Adds a warning for each library of which the program's own version runs. */
+    static void warnOfHidden(Extensions extensions, InputNotes notes) {
+        synchronized (KNOWN) {
+            HIDDEN.getOrDefault(extensions, List.of()).forEach(notes::warn);
+        }
+    }
+
+    /** They are not refused: a library lists its own SLF4J, and mostly works with ours. */
+    private static List<Warning> hidden(PluginContent plugin, Path classes) throws IOException {
+        List<Warning> warnings = new ArrayList<>();
+        if (!plugin.isSource()) {
+            HiddenClasses.firstBehindProgram(classes).ifPresent(name -> warnings.add(hidden(plugin.path(), name)));
+        }
+        for (Path library : plugin.libraries()) {
+            HiddenClasses.firstBehindProgram(library).ifPresent(name -> warnings.add(hidden(library, name)));
+        }
+        return warnings;
+    }
+
+    private static Warning hidden(Path library, String className) {
+        return new Warning(
+                WarningId.UNUSED_SETTING,
+                "Omerta's own version of " + className + " and its library runs instead of that in "
+                        + library.getFileName()
+                        + "; leave that library out, or relocate its packages to test your version,"
+                        + " for example with Maven's Shade plug-in");
+    }
+
     /** Adds a warning to all notes for each plug-in that none of their texts uses. */
     static void warnOfUnused(List<String> plugins, List<InputNotes> notes) {
         Set<Integer> used = new HashSet<>();
@@ -120,15 +180,19 @@ final class Plugins {
 
     @SuppressWarnings("resource") // its classes are in use for as long as anything was made of them
     private static Extensions extensions(List<Listed> plugins, Problems problems) {
-        List<InputFile> key = plugins.stream().map(Listed::placed).toList();
+        List<InputFile> key =
+                plugins.stream().flatMap(each -> each.placed().stream()).toList();
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(key);
             if (known == null) {
                 Map<Integer, Path> classes = classes(plugins, problems);
                 List<URL> urls = new ArrayList<>();
                 Set<Integer> libraries = new HashSet<>();
+                List<Warning> hidden = new ArrayList<>();
                 try {
-                    for (Path each : classes.values()) {
+                    for (Map.Entry<Integer, Path> usable : classes.entrySet()) {
+                        Path each = usable.getValue();
+                        hidden.addAll(hidden(plugins.get(usable.getKey()).content(), each));
                         if (plugins.size() > 1 && PluginClasses.isLibrary(each)) {
                             libraries.add(urls.size());
                         }
@@ -141,6 +205,7 @@ final class Plugins {
                         new URLClassLoader(urls.toArray(URL[]::new), Plugins.class.getClassLoader()),
                         urls.stream().map(URL::toString).toList(),
                         libraries);
+                HIDDEN.put(known, hidden);
                 if (urls.size() == plugins.size()) {
                     KNOWN.put(key, known);
                 }

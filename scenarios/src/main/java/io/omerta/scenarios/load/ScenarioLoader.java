@@ -119,6 +119,22 @@ public final class ScenarioLoader {
     }
 
     /**
+     * Reads a scenario file without running any code of its author.
+     *
+     * @return empty if it, or one of its variants or points, has plug-ins
+     * @throws InvalidInputException with every problem of the file, in order of position
+     */
+    @API(status = API.Status.INTERNAL)
+    public static Optional<Scenario> loadWithoutPlugins(Path file) {
+        ScenarioFolder folder = ScenarioFolder.withoutPlugins(file.resolveSibling(""));
+        try {
+            return Optional.of(load(file, folder, List.of(), false, new LostChanges()));
+        } catch (Plugins.Needed needed) {
+            return Optional.empty();
+        }
+    }
+
+    /**
      * Reads a scenario from text.
      *
      * @param name stands for the file's path in messages, and gives the scenario's name if it gives none itself
@@ -286,6 +302,7 @@ public final class ScenarioLoader {
         if (found.count() > 0 || bound == null) {
             return null;
         }
+        Plugins.warnOfHidden(extensions, bound.value().reading().notes());
         notes.add(bound.value().reading().notes());
         return SchemaVersion.present(Synonyms.once(tree, bound));
     }
