@@ -4,7 +4,9 @@ import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.execute.ReplicationBatch;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Runs what is missing of one part of a study. */
@@ -40,9 +42,14 @@ public final class ShardRun {
             List<Integer> missing = own.stream()
                     .filter(number -> !before.contains(plan.key(number)))
                     .toList();
+            List<String> runs =
+                    missing.stream().map(number -> plan.key(number).run()).toList();
+            Map<String, Integer> replications = new TreeMap<>();
+            runs.forEach(run -> replications.merge(run, 1, Integer::sum));
             boolean complete = ReplicationBatch.run(
                     missing.size(),
                     i -> plan.task(missing.get(i)),
+                    i -> replications.getOrDefault(runs.get(i), 0),
                     context,
                     (i, found) -> part.add(plan.key(missing.get(i)), plan.kept(found)));
             if (complete) {

@@ -25,6 +25,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Replications of several scenarios, whichever they are: each gives what it would give in a run of its scenario, whatever
@@ -33,6 +34,7 @@ import java.util.function.IntFunction;
 public final class ReplicationBatch {
     private final Keeper keeper;
     private final CancellationToken cancellation;
+    private final IntUnaryOperator replicationsHere;
 
     /** Agents of all replications of a scenario share what they may ask of language models. */
     private final IdentityHashMap<Scenario, Shared> sharedByScenario = new IdentityHashMap<>();
@@ -69,7 +71,8 @@ public final class ReplicationBatch {
         }
     }
 
-    private ReplicationBatch(Keeper keeper, CancellationToken cancellation) {
+    private ReplicationBatch(Keeper keeper, CancellationToken cancellation, IntUnaryOperator replicationsHere) {
+        this.replicationsHere = replicationsHere;
         this.cancellation = cancellation;
         this.keeper = keeper;
     }
@@ -83,10 +86,20 @@ public final class ReplicationBatch {
      * @throws FailedRun if one fails
      */
     public static boolean run(int count, IntFunction<Task> tasks, RunContext context, Keeper keeper) {
+        return run(count, tasks, number -> Integer.MAX_VALUE, context, keeper);
+    }
+
+    /**
+     * The same where other processes run replications of these scenarios too, and share their budgets for language models.
+     *
+     * @param replicationsHere gives for the number of a task how many replications of its scenario are among the tasks
+     */
+    public static boolean run(
+            int count, IntFunction<Task> tasks, IntUnaryOperator replicationsHere, RunContext context, Keeper keeper) {
         if (count == 0) {
             return true;
         }
-        ReplicationBatch batch = new ReplicationBatch(keeper, context.cancellation());
+        ReplicationBatch batch = new ReplicationBatch(keeper, context.cancellation(), replicationsHere);
         try {
             return new FittingReplications(context)
                     .run(
@@ -108,7 +121,7 @@ public final class ReplicationBatch {
         List<RecordedDecision> decisions = Collections.synchronizedList(new ArrayList<>());
         ReplicationFindings findings;
         try {
-            Shared shared = shared(scenario);
+            Shared shared = shared(scenario, context.index());
             if (shared.hasAgents()) {
                 repeatable = false; // they may spend budgets
             }
@@ -136,10 +149,13 @@ public final class ReplicationBatch {
         return true;
     }
 
-    private synchronized Shared shared(Scenario scenario) {
+    private synchronized Shared shared(Scenario scenario, int number) {
         return sharedByScenario.computeIfAbsent(scenario, any -> {
             AgentsSpec agents = AgentServices.agentsOf(any);
-            return new Shared(!agents.isEmpty(), ModelAccess.open(agents, System::getenv, cancellation));
+            return new Shared(
+                    !agents.isEmpty(),
+                    ModelAccess.open(agents, System::getenv, cancellation)
+                            .ofShard(replicationsHere.applyAsInt(number), any.replications()));
         });
     }
 

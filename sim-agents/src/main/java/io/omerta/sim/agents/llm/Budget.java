@@ -4,6 +4,7 @@ import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.decision.Usage;
 import java.math.BigDecimal;
 import java.util.concurrent.CancellationException;
+import java.util.function.LongUnaryOperator;
 import org.apiguardian.api.API;
 
 /**
@@ -20,6 +21,13 @@ public final class Budget {
     public record Limits(long calls, long tokens, long costMicros) {
         /** No bounds. */
         public static final Limits NONE = new Limits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+
+        /** Rounded down, so that all shares together are within the whole. */
+        Limits share(int part, int whole) {
+            LongUnaryOperator share =
+                    limit -> limit == Long.MAX_VALUE ? limit : limit / whole * part + limit % whole * part / whole;
+            return new Limits(share.applyAsLong(calls), share.applyAsLong(tokens), share.applyAsLong(costMicros));
+        }
     }
 
     private final String owner;

@@ -137,6 +137,26 @@ public final class Conversations {
         this.budget = new Budget("the run", rules.budget());
     }
 
+    private Conversations(Conversations whole, Budget budget) {
+        this.recordAgain = whole.recordAgain;
+        this.rules = whole.rules;
+        this.outside = whole.outside;
+        this.cassette = whole.cassette;
+        this.budget = budget;
+    }
+
+    /** The same for a shard that runs some of a run's replications, and may spend their share. A replay spends nothing. */
+    @API(status = API.Status.INTERNAL)
+    public Conversations ofShard(int replications, int all) {
+        return outside == null || replications >= all
+                ? this
+                : new Conversations(
+                        this,
+                        new Budget(
+                                "the run (this shard's share, for " + replications + " of " + all + " replications)",
+                                rules.budget().share(replications, all)));
+    }
+
     /**
      * A model that decides for one agent in one replication.
      *
