@@ -207,7 +207,7 @@ public final class ModelAccess implements Conversations.Outside {
     private synchronized void append(String line) throws IOException {
         Files.createDirectories(cassette.toAbsolutePath().resolveSibling(""));
         try (FileOutputStream file = new FileOutputStream(cassette.toFile(), true)) {
-            long before = file.getChannel().size();
+            long before = Files.size(cassette); // unlike a channel, also on an interrupted thread
             String whole = (before == 0 || endsLine(before - 1) ? "" : "\n") + line + "\n";
             try {
                 file.write(whole.getBytes(StandardCharsets.UTF_8));

@@ -41,7 +41,10 @@ final class Cassette {
         this.recordOption = recordOption;
         this.lineVersion = promptVersion > CommonDialect.FIRST_BOUNDED_VERSION ? promptVersion : Recording.VERSION;
         this.sink = sink;
-        recordings.forEach(recording -> this.recordings.put(recording.key(), recording));
+        recordings.forEach(recording -> this.recordings.merge(
+                recording.key(),
+                recording,
+                (earlier, later) -> earlier.isAnswered() && !later.isAnswered() ? earlier : later));
     }
 
     /** Puts recordings before a model, which is asked only for what is not recorded yet. */
@@ -57,11 +60,27 @@ final class Cassette {
         Recording known;
         synchronized (lockOf(key)) {
             known = known(key);
-            if (known == null) {
+            if (known == null || !known.isAnswered()) {
+                if (known != null) {
+                    requests.resume(caller, request, known);
+                }
                 if (model == null || sink == null) {
                     throw new UndecidedException(missing(caller, canonical));
                 }
-                ChatReply reply = model.ask(caller, request);
+                int paidBefore = requests.paid();
+                ChatReply reply;
+                try {
+                    reply = model.ask(caller, request);
+                } catch (RuntimeException failure) {
+                    if (requests.paid() > paidBefore) {
+                        ChatReply none = new ChatReply(ChatReply.Ending.UNANSWERED, "", Json.object(), "", 0, 0);
+                        keep(
+                                new Recording(
+                                        caller, origin, canonical, none, requests.made(), lineVersion, requests.paid()),
+                                sink);
+                    }
+                    throw failure;
+                }
                 keep(
                         new Recording(
                                 caller, origin, canonical, reply, requests.made(), lineVersion, requests.unanswered()),
@@ -92,6 +111,7 @@ final class Cassette {
                 .append(" in ")
                 .append(name);
         Recording nearest = recordings.values().stream()
+                .filter(Recording::isAnswered)
                 .min(Comparator.comparingInt((Recording recording) -> distance(recording, caller, request)))
                 .orElse(null);
         if (nearest == null) {

@@ -44,7 +44,9 @@ public record ChatReply(
         /** Its answer was longer than allowed. */
         CUT_OFF("was cut off: its answer was longer than allowed"),
         /** It missed the timeout, and the caller did not want to ask again. */
-        LATE("did not answer in time");
+        LATE("did not answer in time"),
+        /** Only in a cassette, for requests that may have cost money and brought no answer. No caller gets it. */
+        UNANSWERED("did not answer");
 
         private final String words;
 

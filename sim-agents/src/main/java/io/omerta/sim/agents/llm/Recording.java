@@ -57,6 +57,11 @@ public record Recording(
         return CommonDialect.isSpokenIn(this) ? CommonDialect.FIRST_BOUNDED_VERSION : 2;
     }
 
+    /** If not, it only keeps what the requests may have cost, and the model is asked again. */
+    boolean isAnswered() {
+        return reply.ending() != ChatReply.Ending.UNANSWERED;
+    }
+
     /** What a recording is found by. */
     static String key(Caller caller, JsonNode request) {
         return Json.sha256(

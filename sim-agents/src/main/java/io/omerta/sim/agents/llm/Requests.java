@@ -13,6 +13,7 @@ final class Requests {
     private final List<Budget> budgets;
     private int made;
     private int unanswered;
+    private int paid;
     private long heldMicros;
 
     Requests(Budget... budgets) {
@@ -23,6 +24,7 @@ final class Requests {
     void begin() {
         made = 1;
         unanswered = 0;
+        paid = 0;
     }
 
     /**
@@ -59,6 +61,7 @@ final class Requests {
     void settle(long costMicros) {
         budgets.forEach(budget -> budget.settle(heldMicros, costMicros));
         heldMicros = 0;
+        paid += costMicros > 0 ? 1 : 0;
     }
 
     /** Nobody knows what it has cost. */
@@ -74,6 +77,21 @@ final class Requests {
         }
         hold(caller, request);
         settle(known.unanswered() * heldMicros + request.settings().prices().costMicros(known.reply()));
+    }
+
+    /** Counts the earlier requests for this answer, which brought none. */
+    void resume(ChatPort.Caller caller, ChatRequest request, Recording failed) {
+        settle(failed.unanswered() * request.largestCostMicros());
+        unanswered = failed.unanswered();
+        paid = unanswered;
+        while (made <= failed.requests()) {
+            another(caller, request);
+        }
+    }
+
+    /** How many of them may have cost money. */
+    int paid() {
+        return paid;
     }
 
     /** How many the last answer has taken. */

@@ -165,6 +165,32 @@ class DollarBudgetTest {
     }
 
     @Test
+    void laterCommandsCountRequestsThatNoAnswerFollowed() {
+        for (int command = 0; command < 3; command++) {
+            askUntilRefused(
+                    conversations(Conversations.Mode.RECORD, number -> late()).port(MIND, "a"));
+        }
+
+        assertEquals(4, sent.get());
+    }
+
+    @Test
+    void aQuestionThatFailedIsAskedAgainAndItsReplayCostsTheSame() {
+        List<Long> costs = new ArrayList<>();
+        askUntilRefused(conversations(
+                        Conversations.Mode.RECORD, number -> new HttpPort.Answer(number == 0 ? 504 : 429, "", ""))
+                .port(MIND, "a"));
+        for (Conversations.Mode mode : List.of(Conversations.Mode.RECORD, Conversations.Mode.REPLAY)) {
+            Conversations run = conversations(mode, number -> answer(100, 2000));
+            run.port(MIND, "a").ask(new ChatPort.Caller("a", 0, 0), REQUEST);
+            costs.add(run.spent().costMicros());
+        }
+
+        long expected = REQUEST.largestCostMicros() + ANSWER_MICROS;
+        assertEquals(List.of(expected, expected), costs);
+    }
+
+    @Test
     void concurrentRequestsNeitherExceedItNorEndItEarly() throws Exception {
         Conversations run = conversations(Conversations.Mode.LIVE, number -> {
             LockSupport.parkNanos(20_000_000);
