@@ -9,6 +9,7 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SavedImages;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.swarm.Jobs;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,12 +62,17 @@ final class ImageRemoveCommand implements Callable<Integer> {
         return CliExit.HELD.code();
     }
 
-    /** A running node does it, since it knows whether a VM needs the image. Returns the bytes that were freed. */
+    /** A running node does it, since it knows whether a VM or job needs the image. Returns the bytes that were freed. */
     private long remove(String name, ImageStore store) throws IOException {
         DeskClient running;
         try {
             running = DeskClient.open(node.folder().machineSocket());
         } catch (IOException notRunning) {
+            try {
+                Jobs.requireUnused(node.folder().root().resolve(Jobs.FOLDER), name);
+            } catch (IOException used) {
+                throw new InvalidInputException(String.valueOf(used.getMessage()), used);
+            }
             try (LayerCache layers = new LayerCache(store.layers(), terminal.err()::println)) {
                 return new SavedImages(store).remove(name, layers);
             }

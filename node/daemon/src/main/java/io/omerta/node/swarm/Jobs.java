@@ -36,6 +36,9 @@ public final class Jobs implements AutoCloseable {
         static final Limits USUAL = new Limits(10_000, 1L << 30);
     }
 
+    /** The name of their folder within the node's. */
+    public static final String FOLDER = "swarms";
+
     private static final int RELEASE_TICKS = 40;
 
     /** Waiting jobs ask for offers as often as a running one does. */
@@ -347,6 +350,46 @@ public final class Jobs implements AutoCloseable {
     /** All that are known, in the order of their submission. */
     public List<KeptJob> all() {
         return List.copyOf(jobs);
+    }
+
+    /** @throws IOException if a job or pool that is not over starts its VMs from this image */
+    public void requireUnused(String image) throws IOException {
+        refuseRemoval(
+                image,
+                jobs.stream()
+                        .filter(job -> job.state() == Job.State.RUNNING
+                                && job.brief().machine().image().equals(image))
+                        .map(KeptJob::id)
+                        .toList(),
+                "wait for them, or end them with");
+    }
+
+    /** The same for the jobs in the folder of a node that does not run. Its pools have ended with it. */
+    public static void requireUnused(Path folder, String image) throws IOException {
+        List<String> users = new ArrayList<>();
+        for (Path own : Files.isDirectory(folder) ? JobFolder.content(folder) : List.<Path>of()) {
+            if (Files.exists(own.resolve(Job.ENDED_FILE)) || Files.exists(own.resolve(Pool.MARK_FILE))) {
+                continue;
+            }
+            try {
+                JobOrder order = JobOrder.read(own.resolve(KeptJob.ORDER_FILE));
+                if (order.machine().image().equals(image)
+                        && JobStore.ends(order, own, 0).size() < order.count()) {
+                    users.add(order.id());
+                }
+            } catch (IOException unreadable) {
+                // The node would not go on with it either.
+            }
+        }
+        refuseRemoval(image, users, "start the node, and wait for them or end them with");
+    }
+
+    private static void refuseRemoval(String image, List<String> users, String step) throws IOException {
+        if (!users.isEmpty()) {
+            throw new IOException("the image \"" + image
+                    + "\" was not removed, because these jobs start their VMs from it: " + String.join(", ", users)
+                    + "; " + step + " \"omerta swarm end " + users.getFirst() + "\"");
+        }
     }
 
     /** Drops a job that is over, with its results. */

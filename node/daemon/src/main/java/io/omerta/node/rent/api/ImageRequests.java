@@ -25,6 +25,7 @@ import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.shell.OutputEnds;
+import io.omerta.node.swarm.Jobs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,6 +43,7 @@ final class ImageRequests {
     private static final int NOTE_MAX = 500;
 
     private final ConsumerService consumer;
+    private final Jobs jobs;
     private final ImageStore store;
     private final SavedImages saved;
     private final ImageContents contents;
@@ -54,7 +56,8 @@ final class ImageRequests {
     /** A slow registry must not keep a VM from being saved before it ends. */
     private final Semaphore savesTurn = new Semaphore(1, true);
 
-    ImageRequests(ConsumerService consumer, Path socket, Path configuration) {
+    ImageRequests(ConsumerService consumer, Jobs jobs, Path socket, Path configuration) {
+        this.jobs = jobs;
         this.consumer = consumer;
         this.store = consumer.images();
         this.saved = new SavedImages(store);
@@ -236,6 +239,11 @@ final class ImageRequests {
         if (!saved.allNames().contains(name)) {
             throw new RentException(
                     "there is no image \"" + name + "\"; the images are: " + String.join(", ", saved.allNames()));
+        }
+        try {
+            jobs.requireUnused(name);
+        } catch (IOException used) {
+            throw new RentException(String.valueOf(used.getMessage()), used);
         }
         List<String> users = consumer.rentals().runningFrom(name);
         if (!users.isEmpty()) {

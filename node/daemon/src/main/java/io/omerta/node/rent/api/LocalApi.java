@@ -84,7 +84,7 @@ final class LocalApi {
                 })
                 .and(swarms.routes(new JobInputs(nodeFolder)))
                 .and(onVms);
-        return new ImageRequests(consumer, socket, nodeFolder.resolve(NodeConfig.FILE)).addTo(all);
+        return new ImageRequests(consumer, jobs, socket, nodeFolder.resolve(NodeConfig.FILE)).addTo(all);
     }
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {

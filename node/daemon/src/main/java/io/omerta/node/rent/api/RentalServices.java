@@ -300,7 +300,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     }
 
     private Path swarms() {
-        return setup.folder().resolve("swarms");
+        return setup.folder().resolve(Jobs.FOLDER);
     }
 
     private void openDesk(ConsumerService mine) throws IOException {
