@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Lets an agent pull and save images. It removes only those that agents have saved, and sees no other saved image unless its owner shares it. */
+/** Lets an agent pull and save images. It removes only those that agents have saved, and sees no saved or private image of its owner unless that shares it. */
 final class ImageTools {
     private static final String IMAGE = "image";
     private static final String AGENT = "agent";
@@ -75,14 +75,19 @@ final class ImageTools {
     /** The default image need not be stored: providers have it. */
     private ArrayNode images() throws IOException {
         ArrayNode images = DeskClient.ask(socket, new VmRequests.Images()).withArrayProperty("images");
-        // A saved VM has whatever its renter left in it, such as a login.
-        images.removeIf(image -> image.has("saved_by")
-                && !image.path("saved_by").asText().equals(AGENT)
-                && !shared.contains(image.path("name").asText()));
+        images.removeIf(this::isWithheld);
         if (!images.findValuesAsText("name").contains(SmallImage.NAME)) {
             images.addObject().put("name", SmallImage.NAME).put("contents", ImageContents.OF_SMALL);
         }
         return images;
+    }
+
+    /** Whoever boots an image can read it, and a saved VM has whatever its renter left in it, such as a login. */
+    private boolean isWithheld(JsonNode image) {
+        boolean isOwners = image.has("saved_by")
+                ? !image.path("saved_by").asText().equals(AGENT)
+                : image.path("private").asBoolean();
+        return isOwners && !shared.contains(image.path("name").asText());
     }
 
     private JsonNode image(String name) throws IOException {
@@ -111,7 +116,7 @@ final class ImageTools {
                 throw new ToolException(
                         "there is no image \"" + name + "\"; name a container image with its tag, such as " + name
                                 + ":latest, or one of these: " + String.join(", ", images().findValuesAsText("name"))
-                                + ". The node's owner shares its own saved images with --image");
+                                + ". The node's owner shares its saved and private images with --image");
             }
             if (rentals.leftMicros() == 0) {
                 throw new ToolException(
@@ -150,6 +155,11 @@ final class ImageTools {
 
     private String pullAndRun(AgentTool tool, ToolArguments arguments, Consumer<String> say) throws Exception {
         JsonNode image = ask(new VmRequests.PullImage(arguments.text(IMAGE), ""), say);
+        if (isWithheld(image)) { // a pull finds what is stored
+            throw new ToolException(
+                    "the image \"" + arguments.text(IMAGE)
+                            + "\" is private; choose one from machine_images, or ask the node's owner to share it with --image");
+        }
         return new JsonMapper()
                 .readValue(tool.action().run(arguments, say), ObjectNode.class)
                 .put("image_contents", image.path("contents").asText())

@@ -63,7 +63,7 @@ public final class McpCommand implements Callable<Integer> {
     @Option(
             names = "--image",
             paramLabel = "NAME",
-            description = "Let them use an image that you have saved, and read its files; may be repeated.")
+            description = "Let them use a saved or private image of yours, and read its files; may be repeated.")
     private List<String> images = new ArrayList<>();
 
     @Option(

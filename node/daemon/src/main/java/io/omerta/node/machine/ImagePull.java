@@ -88,7 +88,8 @@ public record ImagePull(
                 name,
                 image,
                 pinned.image().start(pinned.source()),
-                isCached || reference.isPublic(registry.hasUsedLogin()));
+                isCached || reference.isPublic(registry.hasUsedLogin()),
+                registries != null);
         layers.assignTo(name);
         progress.accept("pinned to " + pinned.source());
         return image;

@@ -57,6 +57,7 @@ public final class ImageStore {
     private static final String INPUTS = "inputs-";
     private static final String PRIVATE = "private-";
     private static final String CACHED = "cached_by_providers";
+    private static final String BY_PROGRAM = "pulled_by_program";
 
     /** For how long a part is kept that nobody uses and no name leads to. */
     private static final Duration KEPT = Duration.ofDays(7);
@@ -265,6 +266,12 @@ public final class ImageStore {
 
     /** @param isCached whether providers may keep the image after its last VM */
     public void name(String name, Image image, ContainerStart start, boolean isCached) throws IOException {
+        name(name, image, start, isCached, false);
+    }
+
+    /** @param isByProgram whether a program has pulled it, and so without a login */
+    void name(String name, Image image, ContainerStart start, boolean isCached, boolean isByProgram)
+            throws IOException {
         if (!ImageReference.isValid(name)) {
             requireName(name);
         }
@@ -272,7 +279,9 @@ public final class ImageStore {
         if (!start.equals(ContainerStart.NONE)) {
             json.set("container", JSON.valueToTree(start));
         }
-        json.put("architecture", image.architecture().word()).put(CACHED, isCached);
+        json.put("architecture", image.architecture().word())
+                .put(CACHED, isCached)
+                .put(BY_PROGRAM, isByProgram);
         ArrayNode list = json.putArray("parts");
         image.parts()
                 .forEach(part -> list.addObject()
@@ -349,6 +358,14 @@ public final class ImageStore {
     public boolean isCached(String name) throws IOException {
         return find(name).isPresent()
                 && JSON.readTree(fileOf(name).toFile()).path(CACHED).booleanValue();
+    }
+
+    /** Whether the owner has stored the image of a name, and it has parts that providers may not keep. */
+    public boolean isPrivate(String name) throws IOException {
+        Image image = find(name).orElse(null);
+        return image != null
+                && !JSON.readTree(fileOf(name).toFile()).path(BY_PROGRAM).booleanValue()
+                && cachedParts(name, image).size() < image.parts().size();
     }
 
     /** The parts of an image that a provider may keep: all if its owner has said so, and otherwise those of the small image. */

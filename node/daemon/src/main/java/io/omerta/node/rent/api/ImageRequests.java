@@ -144,6 +144,7 @@ final class ImageRequests {
                 .put(
                         "architecture",
                         image.map(each -> each.architecture().word()).orElse(""))
+                .put("private", store.isPrivate(name))
                 .put("contents", image.map(contents::of).orElse(ImageContents.OF_SMALL));
         saved.find(name)
                 .ifPresent(changed -> entry.put("architecture", changed.architecture())
