@@ -46,6 +46,16 @@ class NetworkSettingsTest {
     }
 
     @Test
+    void datagramsThatWaitOverAMinuteInTheDefaultBufferAreInconclusive() {
+        String overload = "workload={type: ping, interval: 1 s, size: 300 kB, arrivals: periodic}";
+        assertSays("set network.buffer", Runs.unmet(data.run(GRAPH, overload)));
+        assertEquals(List.of(), Runs.unmet(data.run(GRAPH + ", buffer: 1 h", overload)));
+        assertEquals(List.of(), Runs.unmet(data.run(GRAPH, overload.replace("300 kB", "120 kB"))));
+        String throttle = "faults=[{type: throttle, at: 0 s, nodes: all, factor: 0.001}]";
+        assertEquals(List.of(), Runs.unmet(data.run(GRAPH, overload.replace("300 kB", "1 kB"), throttle)));
+    }
+
+    @Test
     void busyLinksQueueUnlessTheFileSaysOtherwise() {
         String network = "preset: omerta, nodes: 20";
         String gossip = "workload={type: gossip, messages: 5, size: 1 MB}";

@@ -124,13 +124,18 @@ final class NetworkUse {
 
     private void addBuffer(List<Notice> notices) {
         long waitNanos = network.longestLinkWaitNanos();
-        if (network.transport() != null && mesh.network().bufferNanos() == null && waitNanos > VirtualTime.SECOND) {
+        // Senders of datagrams ignore queues, and a burst may wait for seconds. No real queue holds a minute.
+        boolean isReliable = network.transport() != null;
+        if (mesh.network().bufferNanos() == null && waitNanos > (isReliable ? 1 : 60) * VirtualTime.SECOND) {
             notices.add(
                     Notice.warning(
                             WarningId.LONG_QUEUE,
                             "network.buffer",
                             "a packet waited " + RunSetup.rounded(waitNanos / 1e9)
-                                    + " s for a link: queues hold an hour of traffic by default, so senders do not slow down; set network.buffer, such as 100 ms"));
+                                    + " s for a link: queues hold an hour of traffic by default, so "
+                                    + (isReliable
+                                            ? "senders do not slow down; set network.buffer, such as 100 ms"
+                                            : "an overload delays datagrams that a real link would drop; send less, or set network.buffer, such as 1 s, or 1 h to keep them")));
         }
     }
 

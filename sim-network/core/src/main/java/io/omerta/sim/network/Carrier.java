@@ -61,6 +61,6 @@ sealed interface Carrier permits UnsharedCarrier, QueuedCarrier {
      */
     void dropInFlight(PathTest test, DropReason reason, @Nullable PacketEvents packets);
 
-    /** The longest time that anything had to wait for one link. */
+    /** The longest time that anything had to wait for one link, at its full rate. */
     long longestWaitNanos();
 }

@@ -58,6 +58,11 @@ final class LinkQueue {
         return (double) (freeNanos - atNanos) * rateFactor > (double) bufferNanos;
     }
 
+    /** The buffer that a wait takes, which is less while the link is throttled. */
+    long bufferNanos(long waitNanos) {
+        return (long) (waitNanos * rateFactor);
+    }
+
     /** For how long it has transmitted so far. Not for uplinks, whose turns may have gaps. */
     long busyNanos(long now) {
         return bookedNanos - Math.max(0, freeNanos - now);

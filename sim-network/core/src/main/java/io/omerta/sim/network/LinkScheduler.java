@@ -85,7 +85,7 @@ final class LinkScheduler {
         hop.link.book(hop, atNanos);
         hop.state = State.BOOKED;
         hop.admitted = true;
-        longestWaitNanos = Math.max(longestWaitNanos, hop.start - atNanos);
+        longestWaitNanos = Math.max(longestWaitNanos, hop.link.bufferNanos(hop.start - atNanos));
     }
 
     private void scheduleDeparture(Hop hop) {

@@ -375,7 +375,7 @@ public final class Network {
         draws.holdDelays(nanos);
     }
 
-    /** The longest time that a packet of the reliable transport had to wait for one link; 0 without contention. */
+    /** The longest time that a datagram or packet had to wait for one link, at its full rate; 0 without contention. */
     @API(status = API.Status.INTERNAL)
     public long longestLinkWaitNanos() {
         return carrier.longestWaitNanos();
