@@ -4,6 +4,7 @@ import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.Collections;
@@ -185,15 +186,27 @@ public final class FaultModel {
                         .toList();
     }
 
-    /** Whether a simplified finding is still within the model: no restart was removed, and the time to recover is as long. */
+    /** Whether a simplified finding is still within the model: no fault has lost its end, and the time to recover is as long. */
     boolean allowsShrinking(Scenario found, Scenario smaller) {
-        Predicate<Fault> permanent = fault -> fault instanceof Fault.Crash && fault.duration() == Fault.FOREVER;
         Predicate<Fault> unhealed = fault -> fault.healedAt() > healedNanos;
-        return isDefault()
-                || (count(smaller, permanent) <= count(found, permanent)
-                        && (healedNanos == NEVER
-                                || (count(smaller, unhealed) <= count(found, unhealed)
-                                        && Objects.equals(found.durationNanos(), smaller.durationNanos()))));
+        List<Class<?>> before = permanentKinds(found);
+        List<Class<?>> after = permanentKinds(smaller);
+        return after.stream()
+                        .allMatch(kind -> Collections.frequency(after, kind) <= Collections.frequency(before, kind))
+                && (healedNanos == NEVER
+                        || (count(smaller, unhealed) <= count(found, unhealed)
+                                && Objects.equals(found.durationNanos(), smaller.durationNanos())));
+    }
+
+    /** A fault that strikes once ends with its aftermath, however long it waits for that. */
+    private static List<Class<?>> permanentKinds(Scenario scenario) {
+        return scenario.mesh().faults().stream()
+                .filter(fault -> fault instanceof ChosenFault chosen
+                        ? chosen.aftermathNanos() == Fault.FOREVER
+                                || (!chosen.choice().isSingle() && fault.duration() == Fault.FOREVER)
+                        : fault.duration() == Fault.FOREVER)
+                .<Class<?>>map(fault -> fault instanceof ChosenFault.CrashAfter ? Fault.Crash.class : fault.getClass())
+                .toList();
     }
 
     private static long count(Scenario scenario, Predicate<Fault> test) {

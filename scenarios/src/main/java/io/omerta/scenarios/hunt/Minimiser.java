@@ -98,11 +98,12 @@ public final class Minimiser extends Shrinker {
         if (scenario != null) {
             ProgramTrials.requireDeterministic(scenario, trials.budget()::isOver);
         }
-        this.isAllowed = scenario == null || (faults.isDefault() && !attacker.needsHealing())
+        this.isAllowed = scenario == null || !(scenario.subject() instanceof Subject.Mesh)
                 ? draft -> true
                 : draft -> {
                     Scenario smaller = draft.load();
                     return smaller != null
+                            && smaller.subject() instanceof Subject.Mesh
                             && faults.allowsShrinking(scenario, smaller)
                             && (!attacker.needsHealing() || endless(smaller) <= endless(scenario));
                 };

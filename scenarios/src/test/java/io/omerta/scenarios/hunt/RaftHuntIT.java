@@ -106,7 +106,7 @@ class RaftHuntIT {
     }
 
     @Test
-    void minimisingKeepsTheRestartThatTheModelDemands() {
+    void minimisingKeepsARestartWithOrWithoutAFaultModel() {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("docs/raft/raft.yaml"),
                 List.of("expect=[{metric: network.drop_rate, over: every, at_most: 0}]"));
@@ -116,7 +116,7 @@ class RaftHuntIT {
         assertTrue(Minimiser.minimise(found, model, trials(30), smaller -> {})
                 .draft()
                 .has("faults[0].duration"));
-        assertFalse(Minimiser.minimise(found, trials(30), smaller -> {}).draft().has("faults[0].duration"));
+        assertTrue(Minimiser.minimise(found, trials(30), smaller -> {}).draft().has("faults[0].duration"));
     }
 
     @ParameterizedTest
@@ -128,9 +128,9 @@ class RaftHuntIT {
         "none loss, none alone"
     })
     void aWrongFaultModelIsExplained(String kinds, String message) {
-        String said = String.valueOf(
-                assertThrows(InvalidInputException.class, () -> FaultModel.of(List.of(kinds.split(" ")), null, null))
-                        .getMessage());
+        String said = String.valueOf(assertThrows(
+                        InvalidInputException.class, () -> FaultModel.of(List.of(kinds.split(" ")), null, null))
+                .getMessage());
 
         assertTrue(said.contains(message), said);
     }
