@@ -11,6 +11,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.SchemaNode;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +78,14 @@ public final class Schema {
         String[] steps = path.strip().split("\\.", 2);
         SchemaNode<?> other = FILES.get(steps[0]);
         return other == null
-                ? Explanation.of(path, "a scenario", ScenarioSchema.ROOT, Plugins.of(plugins))
+                ? Explanation.of(
+                        path, "a scenario", ScenarioSchema.ROOT, Plugins.of(plugins), new FilesBeside(Path.of("")))
                 : Explanation.of(
-                        steps.length == 1 ? "" : steps[1], "a " + steps[0] + " file", other, Plugins.of(plugins));
+                        steps.length == 1 ? "" : steps[1],
+                        "a " + steps[0] + " file",
+                        other,
+                        Plugins.of(plugins),
+                        new FilesBeside(Path.of("")));
     }
 
     private static String document(String title, ObjectSchema<?> root, Extensions extensions) {

@@ -56,6 +56,15 @@ public enum Dimension {
         this.units = List.of(units);
     }
 
+    /** The example in base units. */
+    long exampleValue() {
+        String[] words = example.split(" ", 2);
+        return units.stream()
+                .filter(unit -> unit.symbol().equals(words[1]))
+                .mapToLong(unit -> Long.parseLong(words[0]) * unit.size())
+                .sum();
+    }
+
     /** The value in the largest decimal unit that divides it. */
     public String format(long value) {
         if (value == 0) {
@@ -74,30 +83,33 @@ public enum Dimension {
     String meant(String symbol) {
         String plain = symbol.toLowerCase(Locale.ROOT).replaceAll("(?<=..)s$", "");
         return switch (this) {
-            case DURATION -> switch (plain) {
-                case "m", "minute" -> "min";
-                case "sec", "second" -> "s";
-                case "hr", "hour" -> "h";
-                case "day" -> "d";
-                case "msec", "milli", "millisecond" -> "ms";
-                case "usec", "micro", "microsecond" -> "us";
-                case "nsec", "nano", "nanosecond" -> "ns";
-                default -> "";
-            };
-            case RATE -> switch (plain) {
-                case "bp", "bps" -> "bit/s";
-                case "kbp", "kbps", "kb/s", "kbit" -> "kbit/s";
-                case "mbp", "mbps", "mb/s", "mbit" -> "Mbit/s";
-                case "gbp", "gbps", "gb/s", "gbit" -> "Gbit/s";
-                default -> "";
-            };
-            case SIZE -> switch (plain) {
-                case "byte" -> "B";
-                case "k", "kb" -> "kB";
-                case "m", "mb" -> "MB";
-                case "g", "gb" -> "GB";
-                default -> "";
-            };
+            case DURATION ->
+                switch (plain) {
+                    case "m", "minute" -> "min";
+                    case "sec", "second" -> "s";
+                    case "hr", "hour" -> "h";
+                    case "day" -> "d";
+                    case "msec", "milli", "millisecond" -> "ms";
+                    case "usec", "micro", "microsecond" -> "us";
+                    case "nsec", "nano", "nanosecond" -> "ns";
+                    default -> "";
+                };
+            case RATE ->
+                switch (plain) {
+                    case "bp", "bps" -> "bit/s";
+                    case "kbp", "kbps", "kb/s", "kbit" -> "kbit/s";
+                    case "mbp", "mbps", "mb/s", "mbit" -> "Mbit/s";
+                    case "gbp", "gbps", "gb/s", "gbit" -> "Gbit/s";
+                    default -> "";
+                };
+            case SIZE ->
+                switch (plain) {
+                    case "byte" -> "B";
+                    case "k", "kb" -> "kB";
+                    case "m", "mb" -> "MB";
+                    case "g", "gb" -> "GB";
+                    default -> "";
+                };
             case MONEY -> plain.equals("credit") ? "cr" : "";
         };
     }

@@ -82,6 +82,6 @@ public record IntegerSchema(long min, long max, long suggested) implements Schem
 
     @Override
     public String example() {
-        return Long.toString(suggested);
+        return Long.toString(Math.clamp(suggested, min, max));
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.sim.schema;
 import io.omerta.sim.schema.text.Resolved;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public record ListSchema<T>(String noun, SchemaNode<T> element, int min, int max
 
     @Override
     public String example() {
-        return "[" + element.example() + "]";
+        return "[" + String.join(", ", Collections.nCopies(Math.clamp(1, min, max), element.example())) + "]";
     }
 
     @Override

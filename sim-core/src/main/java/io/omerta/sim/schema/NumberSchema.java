@@ -48,6 +48,6 @@ public record NumberSchema(Range range) implements SchemaNode<Double> {
 
     @Override
     public String example() {
-        return "1.5";
+        return range.example(1.5);
     }
 }

@@ -68,6 +68,6 @@ public record ProbabilitySchema(String noun, Range range) implements SchemaNode<
 
     @Override
     public String example() {
-        return "0.05";
+        return range.example(0.05);
     }
 }

@@ -143,12 +143,13 @@ public record QuantitySchema(Dimension dimension, long min, long max, boolean fo
 
     @Override
     public String summary() {
-        return dimension.title + " such as \"" + dimension.example + "\"" + (forever ? " or \"forever\"" : "")
-                + " (units: " + dimension.symbols() + ")";
+        return dimension.title + " such as \"" + example() + "\"" + (forever ? " or \"forever\"" : "") + " (units: "
+                + dimension.symbols() + ")";
     }
 
     @Override
     public String example() {
-        return dimension.example;
+        long usual = dimension.exampleValue();
+        return usual < min || usual > max ? dimension.format(Math.clamp(usual, min, max)) : dimension.example;
     }
 }

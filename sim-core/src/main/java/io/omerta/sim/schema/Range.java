@@ -41,6 +41,14 @@ public record Range(double low, boolean lowIsIn, double high, boolean highIsIn) 
         return lower + upper;
     }
 
+    /** A number in it, as YAML: the usual one if that is. */
+    String example(double usual) {
+        if (contains(usual)) {
+            return plain(usual);
+        }
+        return plain(Double.isInfinite(low) ? high - 1 : Double.isInfinite(high) ? low + 1 : (low + high) / 2);
+    }
+
     void describe(JsonObject schema) {
         if (!Double.isInfinite(low)) {
             schema.put(lowIsIn ? "minimum" : "exclusiveMinimum", new BigDecimal(plain(low)));

@@ -3,11 +3,16 @@ package io.omerta.scenarios.load.schema;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.NamedFiles;
+import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.RemovedNames;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.NearestMatch;
+import io.omerta.sim.schema.text.Problems;
+import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +29,8 @@ public final class Explanation {
 
     private Explanation() {}
 
-    public static String of(String path, String file, SchemaNode<?> root, Extensions extensions) {
+    /** @param files for checking examples */
+    public static String of(String path, String file, SchemaNode<?> root, Extensions extensions, NamedFiles files) {
         String normal = path.strip().replaceAll("\\[[0-9]*]", "");
         if (normal.isEmpty()) {
             return "Keys of " + file + ":\n" + below(root, extensions);
@@ -70,7 +76,7 @@ public final class Explanation {
             text.append(matches.isEmpty() ? "" : "\nKeys of the same name:");
         }
         for (Found match : matches) {
-            text.append(text.length() == 0 ? "" : "\n").append(describe(match, extensions));
+            text.append(text.length() == 0 ? "" : "\n").append(describe(match, extensions, files));
         }
         return text.toString();
     }
@@ -111,7 +117,7 @@ public final class Explanation {
         }
     }
 
-    private static String describe(Found found, Extensions extensions) {
+    private static String describe(Found found, Extensions extensions, NamedFiles files) {
         Key<?> key = found.key();
         SchemaNode<?> type = key.type().in(extensions);
         StringBuilder text = new StringBuilder(found.path()).append('\n');
@@ -121,13 +127,23 @@ public final class Explanation {
         text.append("  default: ")
                 .append(key.isRequired() ? "none, required" : key.defaultText() + absence)
                 .append('\n');
-        text.append("  example: ")
-                .append(key.name())
-                .append(": ")
-                .append(type.example())
-                .append('\n');
+        // A generated example knows ranges and sizes, but not the checks across keys.
+        Stream.concat(
+                        Stream.of(type.example()),
+                        Stream.ofNullable(key.defaultNode()).map(any -> key.defaultText()))
+                .filter(example -> isAccepted(example, type, extensions, files))
+                .findFirst()
+                .ifPresent(example -> text.append("  example: " + key.name() + ": " + example + "\n"));
         String below = below(type, extensions);
         return below.isEmpty() ? text.toString() : text + "  subkeys:\n" + below;
+    }
+
+    private static boolean isAccepted(String example, SchemaNode<?> type, Extensions extensions, NamedFiles files) {
+        Problems problems = new Problems();
+        Reading reading = new Reading("example", "", files, extensions, problems, new Names(problems));
+        YamlNode value = files.tree("example", example, "example", reading);
+        var unused = value == null ? null : type.read(value, reading);
+        return problems.count() == 0;
     }
 
     /** One line for each key or kind below a declaration. */

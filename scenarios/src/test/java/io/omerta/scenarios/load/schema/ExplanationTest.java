@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.FilesBeside;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.scenarios.load.Schema;
 import io.omerta.scenarios.load.yaml.YamlReader;
@@ -12,14 +13,19 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.JsonForm;
 import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.YamlNode;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
@@ -39,15 +45,13 @@ class ExplanationTest {
 
     @Test
     void aKeyIsExplainedWithTypeDefaultAndExample() {
-        assertEquals(
-                """
+        assertEquals("""
                 workload.gossip.fanout
                   Number of peers to which a node forwards a rumour.
                   type:    a whole number from 1 to 1000
                   default: 3
                   example: fanout: 1
-                """,
-                Schema.explain("workload.fanout"));
+                """, Schema.explain("workload.fanout"));
     }
 
     @Test
@@ -105,6 +109,39 @@ class ExplanationTest {
                 assertReadsAlike(path, key.defaultText(), key);
             }
         });
+    }
+
+    @Test
+    void everyExampleSatisfiesItsOwnDeclaration() {
+        Map<String, Key<?>> keys = new LinkedHashMap<>();
+        collect("", ScenarioSchema.ROOT, keys);
+        keys.forEach((path, key) -> {
+            SchemaNode<?> type = key.type().in(Extensions.shipped());
+            String lead = key.prose() + "\n  type:    " + type.summary() + "\n";
+            Matcher shown = Pattern.compile(Pattern.quote(lead) + ".*\n  example: [^:]+: (.*)")
+                    .matcher(Schema.explain(path));
+            if (shown.find()) {
+                Problems problems = new Problems();
+                YamlNode example =
+                        YamlReader.read(Source.file("test", shown.group(1)), shown.group(1), "value", problems);
+                var unused = type.read(
+                        Objects.requireNonNull(example),
+                        new Reading(
+                                "scenario",
+                                path,
+                                new FilesBeside(Path.of("")),
+                                Extensions.shipped(),
+                                problems,
+                                new Names(problems)));
+                assertEquals("", problems.render(), path);
+            }
+        });
+    }
+
+    @Test
+    void anExampleIsMovedIntoItsRange() {
+        assertTrue(Schema.explain("workload.score.gossip_threshold").contains("example: gossip_threshold: -1\n"));
+        assertTrue(Schema.explain("rules.grace").contains("example: grace: 7 d\n"));
     }
 
     private static void assertReadsAlike(String path, String yaml, Key<?> key) {

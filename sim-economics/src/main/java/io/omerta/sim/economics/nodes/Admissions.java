@@ -25,7 +25,7 @@ final class Admissions {
             "most",
             new IntegerSchema(1, Ledger.ACCOUNTS_MAX),
             "no limit",
-            "Places on the member list; a live one has 1,200. The steward is assumed to expel members that leave.");
+            "Places on the member list; a live one has 8,192. The steward is assumed to expel members that leave.");
 
     static final SchemaNode<Spec> SCHEMA = ObjectSchema.of(
             "admission",
