@@ -9,7 +9,7 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.service.NodeFolder;
+import io.omerta.node.folder.NodeFolder;
 import io.omerta.node.service.RunningNode;
 import java.io.IOException;
 import java.nio.file.Files;
