@@ -90,10 +90,10 @@ public interface EventKernel {
         return !moved.isEmpty() && cancel(handle);
     }
 
-    /** From within an event: the handle that it was scheduled with, or 0 if the kernel does not tell. */
+    /** From within an event: the handle that it was scheduled with. */
     @API(status = API.Status.INTERNAL)
     default long currentHandle() {
-        return 0;
+        throw new UnsupportedOperationException("a kernel needs currentHandle() to run paused or busy nodes");
     }
 
     /** Number of events that are scheduled and neither executed nor cancelled. */

@@ -33,6 +33,7 @@ public final class ReferenceKernel implements EventKernel {
     private long now;
     private long executed;
     private long handles;
+    private long currentHandle;
     private boolean stopped;
 
     public ReferenceKernel() {
@@ -134,6 +135,7 @@ public final class ReferenceKernel implements EventKernel {
         pending.remove(e.handle);
         now = e.time;
         executed++;
+        currentHandle = e.handle;
         trace.record(e.time, e.source, e.counter, e.type, e.target, e.a, e.b, e.c);
         try {
             handlers.get(e.type).handle(e.target, e.source, e.a, e.b, e.c, e.body);
@@ -148,6 +150,11 @@ public final class ReferenceKernel implements EventKernel {
     @Override
     public void stop() {
         stopped = true;
+    }
+
+    @Override
+    public long currentHandle() {
+        return currentHandle;
     }
 
     @Override
