@@ -18,8 +18,7 @@ class DocumentedFiguresTest {
     private static final Pattern ESTIMATE = Pattern.compile("−?[\\d,.]+ ± [\\d,.]+");
 
     /** In coins, against honest work. "Best" is one attacker of the most successful kind. */
-    private static final String ATTACK_RETURNS =
-            """
+    private static final String ATTACK_RETURNS = """
             attack                          return           without fines    best            best, defence off
             exit scam                       −4,730 ± 230     160 ± 100        67.3 ± 4.0      148.29 ± 0.74
             whitewashing                    −50,012 ± 98     −8,138 ± 88      −420 ± 50       54.7 ± 6.6
@@ -31,16 +30,14 @@ class DocumentedFiguresTest {
             """;
 
     /** An honest provider's coins over three years. */
-    private static final String COST_OF_POLICY =
-            """
+    private static final String COST_OF_POLICY = """
             economy              without controller   with the moderate one
             Sybil attack         1,212 ± 27           665 ± 39
             no attack            3,118 ± 20           2,843 ± 22
             attack, ample coins  1,724 ± 28           1,473 ± 28
             """;
 
-    private static final String GAIN_FROM_VOLUNTEERS =
-            """
+    private static final String GAIN_FROM_VOLUNTEERS = """
             capital charged  gain in total surplus, $
             0 %              74,300 ± 8,500
             25 %             58,700 ± 8,000

@@ -77,8 +77,7 @@ class NodeEconomyIT {
         String scenario =
                 "schema_version: 3\nreplications: 2\neconomy: {type: nodes, days: 20, groups: [{name: a, count: 5, sells: {}}]}\n";
         Files.writeString(folder.resolve("small.yaml"), scenario);
-        String text =
-                """
+        String text = """
                 <!-- columns: members money.issued :verdict -->
                 | five <!-- run: small --> | %s |
                 Each costs $1 and holds <!-- value: small money.per_member -->%s<!-- end --> cr.

@@ -55,8 +55,9 @@ class TutorialTest {
         }
         switch (arguments.get(0)) {
             case "run", "sweep" -> arguments.addAll(List.of("--out", folder.toString()));
-            case "hunt" -> arguments.addAll(
-                    List.of("--to", folder.resolve(arguments.size() + ".yaml").toString()));
+            case "hunt" ->
+                arguments.addAll(List.of(
+                        "--to", folder.resolve(arguments.size() + ".yaml").toString()));
             default -> {
                 // leaves nothing behind
             }

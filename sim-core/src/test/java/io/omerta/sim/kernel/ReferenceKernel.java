@@ -37,8 +37,9 @@ public final class ReferenceKernel implements EventKernel {
     private boolean stopped;
 
     public ReferenceKernel() {
-        eventType("control", (target, source, a, b, c, body) -> ((Runnable) java.util.Objects.requireNonNull(body))
-                .run());
+        eventType(
+                "control",
+                (target, source, a, b, c, body) -> ((Runnable) java.util.Objects.requireNonNull(body)).run());
     }
 
     @Override

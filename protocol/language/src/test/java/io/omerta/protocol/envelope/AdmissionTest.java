@@ -39,8 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Section 4.10: what a machine gets to see, with each part of an envelope tampered with in turn. */
 class AdmissionTest {
-    private static final String PROTOCOL =
-            """
+    private static final String PROTOCOL = """
             transaction 07 "Purchase"
             message OFFER from Buyer to [Seller] signed ( amount uint )
             message PING from Buyer to [Seller] ( amount uint )

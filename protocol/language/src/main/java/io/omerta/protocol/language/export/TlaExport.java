@@ -274,11 +274,12 @@ public final class TlaExport {
         StringBuilder text = new StringBuilder("\\* Small values for module " + moduleName
                 + ". More peers and values find more, and take longer.\nSPECIFICATION Spec\nCHECK_DEADLOCK FALSE\n"
                 + "CONSTRAINT Bounded\nCONSTANTS\n");
-        context.constants().forEach((name, value) -> text.append("  ")
-                .append(name)
-                .append(value.startsWith("<-") ? " " : " = ")
-                .append(value.startsWith("<-") ? "<- " + value.substring(2) : value)
-                .append('\n'));
+        context.constants()
+                .forEach((name, value) -> text.append("  ")
+                        .append(name)
+                        .append(value.startsWith("<-") ? " " : " = ")
+                        .append(value.startsWith("<-") ? "<- " + value.substring(2) : value)
+                        .append('\n'));
         invariants.forEach(name -> text.append("INVARIANT ").append(name).append('\n'));
         eventualities.forEach(name -> text.append("PROPERTY ").append(name).append('\n'));
         return text.toString();

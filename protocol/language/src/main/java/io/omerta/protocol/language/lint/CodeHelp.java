@@ -9,15 +9,18 @@ public final class CodeHelp {
     /** One or two sentences. */
     public static String of(Code code) {
         return switch (code) {
-            case S01 -> "The text does not fit the grammar. Look for an unclosed bracket or a missing word just before.";
-            case S02 -> "A string ends on the line on which it begins. Close it with a double quote; there are no escapes.";
+            case S01 ->
+                "The text does not fit the grammar. Look for an unclosed bracket or a missing word just before.";
+            case S02 ->
+                "A string ends on the line on which it begins. Close it with a double quote; there are no escapes.";
             case S03 -> "Write a transition as FROM -> TO with `auto`, `on EVENT` or `on timeout(PARAMETER)`.";
             case S04 -> "Without a guard there is nothing else to do. Add `when`, or remove the else.";
             case S05 -> "A function computes a result: give it at least one statement, usually RETURN.";
             case S06 -> "A list has one type of element, list<T>; a map has a type of key and one of value, map<K, V>.";
             case S07 -> "Write the missing part; the message names it.";
             case S08 -> "Each operator needs a value on both sides, and comparisons are joined by `and`, not chained.";
-            case S09 -> "Declare the delay as a parameter with a unit, and name it: then it has one place and can be varied.";
+            case S09 ->
+                "Declare the delay as a parameter with a unit, and name it: then it has one place and can be varied.";
             case S10 -> "IF chooses between values. Write name = IF condition THEN value ELSE value.";
             case S11 -> "Split what is too large or too deep; the limits keep every reader of the file within bounds.";
 
@@ -34,11 +37,13 @@ public final class CodeHelp {
             case E14 -> "Correct the name, or add the member to the enum.";
             case E15 -> "Write the enum before the member, as Enum.MEMBER, and the one that has it.";
             case E16 -> "A function depends on its arguments alone. Pass it what it needs, and act in the transition.";
-            case E17 -> "Two implementations must encode a value alike. Declare a struct with fields of definite types.";
+            case E17 ->
+                "Two implementations must encode a value alike. Declare a struct with fields of definite types.";
             case E18 -> "The word is part of the grammar. Choose another name.";
             case E19 -> "The name has a meaning of its own in every expression. Choose another.";
             case E20 -> "Which of the two is meant would depend on the order. Remove or rename one.";
-            case E21 -> "A terminal state is the end, and any other needs a way out. Mark it, or change its transitions.";
+            case E21 ->
+                "A terminal state is the end, and any other needs a way out. Mark it, or change its transitions.";
             case E22 -> "Only a message's `from` may send it, only to a `to`, and only a block's `by` may append it.";
             case E23 -> "Give the field a value in the braces, or declare a variable of its name.";
             case E24 -> "Correct the name, or declare it in the store, as a parameter or as a member of an enum.";
@@ -57,11 +62,13 @@ public final class CodeHelp {
             case W06 -> "A peer may never answer. Add a timeout, or mark the state `idle` if it may wait for ever.";
             case W07 -> "Send or handle the message, or remove it.";
             case W08 -> "Use it or remove it: a reader takes it for a part of the protocol.";
-            case W09 -> "Where both guards hold the first is taken, where none holds nothing is. Use one guard and an else.";
+            case W09 ->
+                "Where both guards hold the first is taken, where none holds nothing is. Use one guard and an else.";
             case W10 -> "A division by zero undoes the whole step. Test the divisor in the guard before dividing.";
             case W11 -> "Any peer of the role may send this message. Compare message.sender with the peer you expect.";
             case W12 -> "Amounts and what is hashed must be equal everywhere. Count in units of an integer.";
-            case W13 -> "One peer could fill the quorum alone. Use `collect`, or test that the sender is not yet there.";
+            case W13 ->
+                "One peer could fill the quorum alone. Use `collect`, or test that the sender is not yet there.";
         };
     }
 }

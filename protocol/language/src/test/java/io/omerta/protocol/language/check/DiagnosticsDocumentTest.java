@@ -28,14 +28,12 @@ class DiagnosticsDocumentTest {
     private static final Pattern ROW =
             Pattern.compile("^\\| ([SEW]\\d\\d) \\| ([^|]+) \\| [^|]+ \\|$", Pattern.MULTILINE);
 
-    private static final Pattern ENTRY = Pattern.compile(
-            """
+    private static final Pattern ENTRY = Pattern.compile("""
             ^### (\\w+) ([^\\n]+)
 
             [^#]+?
             ```diff
-            (.*?)^```$""",
-            Pattern.MULTILINE | Pattern.DOTALL);
+            (.*?)^```$""", Pattern.MULTILINE | Pattern.DOTALL);
 
     /** An entry: its heading, and the two sides of its diff. */
     private record Entry(String code, String title, String faulty, String right) {
