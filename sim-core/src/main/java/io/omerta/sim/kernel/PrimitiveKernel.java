@@ -310,6 +310,7 @@ public final class PrimitiveKernel implements EventKernel {
         }
     }
 
+    @API(status = API.Status.INTERNAL)
     @Override
     public long currentHandle() {
         return currentHandle;
