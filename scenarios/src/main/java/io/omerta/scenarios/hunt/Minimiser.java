@@ -193,7 +193,7 @@ public final class Minimiser extends Shrinker {
 
         @Override
         public @Nullable Trial attempt(ScenarioDraft draft, Strikes watch) {
-            return isAllowed.test(draft) ? keepIfFailing(draft, mostEvents, watch) : null;
+            return keepIfFailing(draft, mostEvents, watch);
         }
 
         @Override
@@ -280,9 +280,6 @@ public final class Minimiser extends Shrinker {
     @Override
     boolean attempt(ScenarioDraft draft, boolean mayGrow) {
         long events = mayGrow ? mostEvents : least.events();
-        if (!isAllowed.test(draft)) {
-            return false;
-        }
         Trial failing = keepIfFailing(draft, events, ScenarioReplication.UNWATCHED);
         String seed = String.valueOf(least.draft().value("seed"));
         for (int other = 1; other < seeds && failing == null; other++) {
@@ -295,12 +292,12 @@ public final class Minimiser extends Shrinker {
     /**
      * Runs a draft, which becomes the least if it violates the same property.
      *
-     * @return null if it is not valid, if the property holds, or if the budget is spent
+     * @return null if it is not valid or allowed, if the property holds, or if the budget is spent
      */
     private @Nullable Trial keepIfFailing(ScenarioDraft draft, long mostEvents, ScenarioReplication.TraceWatch watch) {
         String property = least.violation().id();
         ScenarioDraft whole = trials.budget().isSpent() ? null : expand.apply(draft);
-        if (whole == null) {
+        if (whole == null || !isAllowed.test(whole)) {
             return null;
         }
         Trial trial;
