@@ -56,6 +56,15 @@ class NetworkSettingsTest {
     }
 
     @Test
+    void theSameHoldsWithoutFaultsAndEdges() {
+        String network = "preset: omerta, nodes: 20";
+        String overload = "workload={type: gossip, size: 5 MB, interval: 100 ms, messages: 50}";
+        assertSays("set network.buffer", Runs.unmet(data.run(network, overload)));
+        assertEquals(List.of(), Runs.unmet(data.run(network + ", buffer: 1 h", overload)));
+        assertEquals(List.of(), Runs.unmet(data.run(network, overload.replace("5 MB", "5 kB"))));
+    }
+
+    @Test
     void busyLinksQueueUnlessTheFileSaysOtherwise() {
         String network = "preset: omerta, nodes: 20";
         String gossip = "workload={type: gossip, messages: 5, size: 1 MB}";

@@ -22,6 +22,8 @@ final class CalmQueues {
     /** The latest of {@link #downlinkFree}, which spares a large network a cache miss for each datagram. */
     private long allFree;
 
+    private long longestWaitNanos;
+
     CalmQueues(EventKernel kernel, Links links, PathDraws draws, Endpoints endpoints, long bufferNanos) {
         this.kernel = kernel;
         this.links = links;
@@ -42,6 +44,7 @@ final class CalmQueues {
         if (start - readyAt > bufferNanos) {
             return endpoints.drop(kind, to, payload, envelope, DropReason.QUEUE_FULL);
         }
+        longestWaitNanos = Math.max(longestWaitNanos, start - readyAt);
         uplinkFree[from] = start + Links.nanos(Envelope.sizeBytes(envelope), links.uploadNanosPerByte(from));
         if (lost) {
             return endpoints.drop(kind, to, payload, envelope, DropReason.LOSS);
@@ -65,6 +68,7 @@ final class CalmQueues {
             endpoints.drop(kind, to, payload, envelope, DropReason.QUEUE_FULL);
             return;
         }
+        longestWaitNanos = Math.max(longestWaitNanos, start - now);
         long end = start + downloadNanos(to, envelope);
         downlinkFree[to] = end;
         allFree = Math.max(allFree, end);
@@ -79,6 +83,10 @@ final class CalmQueues {
 
     private long downloadNanos(int to, long envelope) {
         return Links.nanos(Envelope.sizeBytes(envelope), links.downloadNanosPerByte(to));
+    }
+
+    long longestWaitNanos() {
+        return longestWaitNanos;
     }
 
     /** Datagrams of a kind that have not reached their downlink. */

@@ -338,6 +338,6 @@ final class QueuedCarrier implements Carrier {
 
     @Override
     public long longestWaitNanos() {
-        return scheduler.longestWaitNanos();
+        return Math.max(scheduler.longestWaitNanos(), calm.longestWaitNanos());
     }
 }
