@@ -166,6 +166,18 @@ class LibraryPluginIT {
         assertSays(quietly("replay ~/out/latest"), "identical");
     }
 
+    @Test
+    void theFolderAroundAJarIsNoLibrary() throws IOException {
+        Files.createDirectory(user.folder().resolve("lib"));
+        jar("lib/real.jar", 1);
+        naming("lib/between.jar", ". real.jar");
+        naming("tickets.jar", "lib/between.jar");
+        String before = identity();
+
+        user.write("lib/notes.txt", "private");
+        assertEquals(before, identity());
+    }
+
     /** Writes a jar that has only a manifest. */
     private void naming(String jar, String classPath) throws IOException {
         Path manifest = user.write("manifest", "Class-Path: " + classPath + "\n");

@@ -15,7 +15,10 @@ import java.util.jar.Manifest;
 final class ManifestLibraries {
     private ManifestLibraries() {}
 
-    /** Also what those name in turn. As in Java, what is not there is left out. */
+    /**
+     * Also what those name in turn. As in Java, what is not there is left out. So is a folder around the jar: many tools write
+     * {@code .}, which may hold all of the user's files.
+     */
     static List<Path> of(Path jar) {
         List<Path> found = new ArrayList<>(List.of(jar.toAbsolutePath().normalize()));
         for (int next = 0; next < found.size(); next++) {
@@ -25,7 +28,7 @@ final class ManifestLibraries {
                     String name = URLDecoder.decode(
                             url.replaceFirst("^file:(//localhost)?", "").replace("+", "%2B"), StandardCharsets.UTF_8);
                     Path library = naming.resolveSibling(name).normalize();
-                    if (Files.exists(library) && !found.contains(library)) {
+                    if (Files.exists(library) && !naming.startsWith(library) && !found.contains(library)) {
                         found.add(library);
                     }
                 } catch (IllegalArgumentException noPath) {
