@@ -65,8 +65,9 @@ class EconomyGrowthIT {
 
     @Test
     void theEstimateIsBelowTheHeapOfTheLightestMembers() throws Exception {
+        // So many that the megabyte which other tests leave behind or free does not matter.
         Scenario idle = economy(
-                2_000,
+                8_000,
                 10,
                 "leaves_per_year: 52, admitted: 0, buys: {per_day: 0.01, hours: 1}, decides: {type: steady}",
                 "economy.neighbours=1");
