@@ -45,6 +45,11 @@ def name(file: Path) -> str:
     return file.relative_to(ROOT).as_posix()
 
 
+def visible(path: str) -> str:
+    """Zensical leaves out hidden files and folders, so their names lose the dot."""
+    return re.sub(r"(^|/)\.(?=\w)", r"\1", path)
+
+
 def target(page: Path, link: str) -> Path:
     return Path(os.path.normpath(page.parent / link))
 
@@ -103,9 +108,10 @@ def in_zensicals_dialect(text: str) -> str:
 
 def manual_page(page: Path) -> str:
     def relink(match: re.Match[str]) -> str:
-        if match["file"] and is_source(target(page, match["file"])):
-            return f"]({match['file'].rstrip('/')}.source.md"
-        return match[0]
+        if not match["file"]:
+            return match[0]
+        link = visible(match["file"])
+        return f"]({link.rstrip('/')}.source.md" if is_source(target(page, match["file"])) else f"]({link}"
 
     text = in_zensicals_dialect(CODE_OR_LINK.sub(relink, page.read_text("utf-8")))
     # Mermaid is larger than all other scripts together, so main.html loads it only where it is needed.
@@ -144,10 +150,11 @@ def write(file: Path, content: str | bytes) -> None:
 def stage(project: Path, node_modules: Path) -> None:
     pages = project / "pages"
     for file in linked_files():
+        staged = visible(name(file))
         if is_source(file):
-            write(pages / f"{name(file)}.source.md", source_page(file))
+            write(pages / f"{staged}.source.md", source_page(file))
         else:
-            write(pages / name(file), manual_page(file) if file.suffix == ".md" else file.read_bytes())
+            write(pages / staged, manual_page(file) if file.suffix == ".md" else file.read_bytes())
     for served, installed in LIBRARIES.items():
         write(pages / served, (node_modules / installed).read_bytes())
     shutil.copy(HERE / "search.md", pages)
