@@ -21,6 +21,8 @@ stale() {
 }
 
 build() {
+    # For root, mvnw tries to install one.
+    [ "$(id -u)" = 0 ] || find_java javac >/dev/null || fail "no JDK 25 or newer found; install one and set JAVA_HOME to its directory" 3
     if [ -f "$program" ]; then why="sources have changed"; else why="first run, about a minute"; fi
     echo "building omerta ($why)..." >&2
     # Maven takes a source that is older than its class for compiled, even if it was put back since.
