@@ -6,7 +6,7 @@
 set -eu
 
 root=$1
-wanted=openjdk-25-jre-headless,adduser,fontconfig,fonts-dejavu-core,systemd-sysv,iproute2,curl,libfaketime
+wanted=openjdk-25-jre-headless,adduser,fontconfig,fonts-dejavu-core,libharfbuzz0b,systemd-sysv,iproute2,curl,libfaketime
 if [ ! -e "$root/root/complete" ]; then
     debootstrap --variant=minbase --include=$wanted trixie "$root" >/dev/null
     touch "$root/root/complete"
