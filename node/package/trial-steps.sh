@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034,SC2154
-# What service-trial.sh and upgrade-trial.sh share.
+# What service-trial.sh, upgrade-trial.sh and release-trial.sh share.
 
 data=/var/lib/omerta
 log=/tmp/omerta.log
