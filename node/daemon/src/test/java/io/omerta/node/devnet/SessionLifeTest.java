@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.peer.LivePeer;
 import io.omerta.node.recording.Replay;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.Hash;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +24,7 @@ class SessionLifeTest {
     @Test
     void aWholeLifeEndsTheSameForAllAndItsRecordingsReplayToTheSameStates() throws Exception {
         List<String> told = new ArrayList<>();
+        List<Set<Hash>> held = new ArrayList<>();
         TestNetwork network = new TestNetwork(folder, Map.of());
         try (network) {
             for (int node = 0; node < TestNetwork.NODES; node++) {
@@ -26,13 +32,30 @@ class SessionLifeTest {
             }
             network.admit();
             new SessionLife(network.members, 1_000, 120_000, told::add).run();
+            for (Member member : network.members) {
+                held.add(Owners.look(member, SessionLifeTest::statements));
+            }
         }
         assertEquals(List.of(), network.failures);
         assertEquals(8, told.size());
         for (int node = 0; node < TestNetwork.NODES; node++) {
-            Replay.Result replay = Replay.run(network.recording(node), network.selves.get(node)::replayed);
+            LivePeer.Self self = network.selves.get(node);
+            List<Replay.Subject> again = new ArrayList<>();
+            Replay.Result replay = Replay.run(network.recording(node), ports -> {
+                again.add(self.replayed(ports));
+                return again.getFirst();
+            });
             assertNull(replay.difference(), "node " + node);
-            assertTrue(replay.steps() > 50, "node " + node + " replayed " + replay.steps());
+            assertTrue(held.get(node).size() > TestNetwork.NODES, "node " + node + " held " + held.get(node));
+            assertTrue(
+                    statements((Peer) again.getFirst().machine()).containsAll(held.get(node)),
+                    "the replay of node " + node + " lacks statements that the node held");
         }
+    }
+
+    private static Set<Hash> statements(Peer peer) {
+        Set<Hash> ids = new HashSet<>();
+        peer.ledger().node().history().forEach(fact -> ids.add(fact.id()));
+        return ids;
     }
 }
