@@ -82,7 +82,7 @@ class OwnProtocolAttacksIT {
         assertShown(PAGE, "suite", user.omerta(0, "suite ~/attacks --out ~/out"));
 
         String saved = user.read("attacks/lost-commit.yaml");
-        user.write("attacks/lost-commit.yaml", saved.replaceAll("at: \"?20(000 ms| s)\"?", "at: 4 min"));
+        user.write("attacks/lost-commit.yaml", saved.replaceAll("at: \"?20(710 ms|.71 s)\"?", "at: 4 min"));
         assertSays(user.omerta(2, "suite ~/attacks --out ~/out"), "did not take place");
 
         user.write("attacks/lost-commit.yaml", saved);
