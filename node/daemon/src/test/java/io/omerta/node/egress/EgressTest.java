@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
@@ -154,9 +155,9 @@ class EgressTest {
 
         assertEquals(2 + Sockets.LINGERING_MAX, ends.inConsumer(flood));
 
-        assertEquals(
-                2 + Sockets.LINGERING_MAX,
-                ends.consumer.loop().schedule(flood, 10, TimeUnit.MILLISECONDS).get());
+        // What another thread schedules overtakes earlier timers if the loop comes to it late.
+        Future<Integer> later = ends.inConsumer(() -> ends.consumer.loop().schedule(flood, 10, TimeUnit.MILLISECONDS));
+        assertEquals(2 + Sockets.LINGERING_MAX, later.get());
     }
 
     @ParameterizedTest
