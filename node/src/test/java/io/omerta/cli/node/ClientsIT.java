@@ -66,6 +66,7 @@ class ClientsIT {
         command.addAll(LocalNetwork.java("-cp", System.getProperty("java.class.path"), Omerta.class.getName()));
         command.addAll(List.of(
                 "mcp", "--data", network.folder("bob").root(), "--out", out, "--spend", "1", "--allow", "none"));
+        command.addAll(List.of("--image", "app")); // an added image is private
         run(ClientTools.mcpClient(), command.toArray());
     }
 }
