@@ -17,6 +17,8 @@ eve() { as guest env OMERTA_DATA=/tmp/eve omerta "$@"; }
 field() { sed -n "s/^$1: //p"; }
 credits() { "$1" node wallet | field "$2 credits"; }
 is_connected() { "$1" node status 2>/dev/null | grep -q 'peers connected: 2'; }
+all_are_upgraded() { [ "$(ann node peers 2>/dev/null | grep -cF " $version")" = 2 ]; }
+has_its_identity() { "$1" node status 2>/dev/null | field peer | cmp -s "/tmp/$1.identity" -; }
 wallet() { "$1" node wallet >$log; }
 has_money() { credits "$1" free | grep -q '[1-9]'; }
 is_paid() { wallet "$1" && payments | grep -q " +$2\$"; }
@@ -97,9 +99,9 @@ upgrade() {
 
 compare() {
     say "identities, balances and payments remain"
-    [ "$(ann node peers | grep -cF " $version")" = 2 ]
+    await "all run $version" all_are_upgraded # an imported node restarts itself when it has the base
     for member in $members; do
-        $member node status | field peer | diff "/tmp/$member.identity" -
+        await "$member has its identity" has_its_identity "$member"
         await "$member has its money" has_its_money "$member"
         echo "$member had $(cat "/tmp/$member.worth") credits and has $(worth), with these payments:"
         cat "/tmp/$member.payments"
