@@ -190,20 +190,44 @@ class LibraryPluginIT {
     }
 
     @Test
-    void anotherVersionOfALibraryOfOmertaIsNamedButTheSameIsNot() throws IOException, URISyntaxException {
-        Path source = user.write("old/Marker.java", "package org.slf4j; public interface Marker {}");
+    void anotherVersionOfALibraryOfOmertaIsRefused() throws IOException {
+        jarOfInterface("jackson-old.jar", "com.fasterxml.jackson.core", "Versioned");
+        naming("between.jar", "jackson-old.jar");
+        String refusal = "jackson-old.jar would not run, as Omerta has another version of it";
+
+        assertSays(user.omerta(3, "run ~/s.yaml", "plugins+=jackson-old.jar"), refusal, "core.Versioned", "relocate");
+        naming("tickets.jar", "real.jar between.jar");
+        jar("real.jar", 1);
+        assertSays(user.omerta(3, "run ~/s.yaml"), refusal);
+    }
+
+    @Test
+    void twoVersionsThatAManifestNamesAreRefused() throws IOException {
+        jar("one.jar", 1);
+        jar("two.jar", 2);
+        user.write("notes.txt", "no jar");
+        naming("tickets.jar", "notes.txt one.jar two.jar");
+
+        assertSays(user.omerta(3, "run ~/s.yaml"), "two.jar would not run", "one.jar has another of that name");
+    }
+
+    private void jarOfInterface(String jar, String inPackage, String name) throws IOException {
+        Path source =
+                user.write("old/" + name + ".java", "package " + inPackage + "; public interface " + name + " {}");
         String classes = user.folder().resolve("old/classes").toString();
         tool("javac", "-proc:none", "-d", classes, source.toString());
-        tool("jar", "cf", user.folder().resolve("slf4j-old.jar").toString(), "-C", classes, ".");
+        tool("jar", "cf", user.folder().resolve(jar).toString(), "-C", classes, ".");
+    }
+
+    @Test
+    void theSameVersionOfALibraryAndAnyOfALoggerMayBeListed() throws IOException, URISyntaxException {
+        jarOfInterface("slf4j-old.jar", "org.slf4j", "Marker");
         Path same = Path.of(JsonFactory.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toURI());
 
-        assertSays(
-                quietly("run ~/s.yaml", "plugins+=slf4j-old.jar"),
-                "own version of org.slf4j.Marker and its library runs instead of that in slf4j-old.jar");
-        assertFalse(quietly("run ~/s.yaml", "plugins+=" + same).contains("own version"));
+        assertSays(quietly("run ~/s.yaml", "plugins+=slf4j-old.jar", "plugins+=" + same), "held");
     }
 }

@@ -7,8 +7,6 @@ import io.omerta.scenarios.load.plugin.PluginContent;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
-import io.omerta.sim.record.Warning;
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.InputNotes;
 import io.omerta.sim.schema.text.NearestMatch;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /** The jars, folders of classes, and Java sources that a scenario brings along. */
@@ -39,9 +36,6 @@ final class Plugins {
 
     /** By place and content, so that a hunt that loads a scenario thousands of times loads its classes once. */
     private static final Map<List<InputFile>, Extensions> KNOWN = new RecentlyUsed<>(MOST_REMEMBERED);
-
-    /** What each reading with these plug-ins has to tell; guarded by {@link #KNOWN}. */
-    private static final Map<Extensions, List<Warning>> HIDDEN = new WeakHashMap<>();
 
     /** @param placed the absolute paths and hashes of it and of the libraries that it names */
     private record Listed(YamlNode.Scalar name, PluginContent content, List<InputFile> placed) {}
@@ -139,34 +133,6 @@ final class Plugins {
         }
     }
 
-    /** Adds a warning for each library of which the program's own version runs. */
-    static void warnOfHidden(Extensions extensions, InputNotes notes) {
-        synchronized (KNOWN) {
-            HIDDEN.getOrDefault(extensions, List.of()).forEach(notes::warn);
-        }
-    }
-
-    /** They are not refused: a library lists its own SLF4J, and mostly works with ours. */
-    private static List<Warning> hidden(PluginContent plugin, Path classes) throws IOException {
-        List<Warning> warnings = new ArrayList<>();
-        if (!plugin.isSource()) {
-            HiddenClasses.firstBehindProgram(classes).ifPresent(name -> warnings.add(hidden(plugin.path(), name)));
-        }
-        for (Path library : plugin.libraries()) {
-            HiddenClasses.firstBehindProgram(library).ifPresent(name -> warnings.add(hidden(library, name)));
-        }
-        return warnings;
-    }
-
-    private static Warning hidden(Path library, String className) {
-        return new Warning(
-                WarningId.UNUSED_SETTING,
-                "Omerta's own version of " + className + " and its library runs instead of that in "
-                        + library.getFileName()
-                        + "; leave that library out, or relocate its packages to test your version,"
-                        + " for example with Maven's Shade plug-in");
-    }
-
     /** Adds a warning to all notes for each plug-in that none of their texts uses. */
     static void warnOfUnused(List<String> plugins, List<InputNotes> notes) {
         Set<Integer> used = new HashSet<>();
@@ -188,11 +154,8 @@ final class Plugins {
                 Map<Integer, Path> classes = classes(plugins, problems);
                 List<URL> urls = new ArrayList<>();
                 Set<Integer> libraries = new HashSet<>();
-                List<Warning> hidden = new ArrayList<>();
                 try {
-                    for (Map.Entry<Integer, Path> usable : classes.entrySet()) {
-                        Path each = usable.getValue();
-                        hidden.addAll(hidden(plugins.get(usable.getKey()).content(), each));
+                    for (Path each : classes.values()) {
                         if (plugins.size() > 1 && PluginClasses.isLibrary(each)) {
                             libraries.add(urls.size());
                         }
@@ -205,7 +168,6 @@ final class Plugins {
                         new URLClassLoader(urls.toArray(URL[]::new), Plugins.class.getClassLoader()),
                         urls.stream().map(URL::toString).toList(),
                         libraries);
-                HIDDEN.put(known, hidden);
                 if (urls.size() == plugins.size()) {
                     KNOWN.put(key, known);
                 }
@@ -244,6 +206,9 @@ final class Plugins {
             for (Map.Entry<Integer, Path> each : usable.entrySet()) {
                 PluginContent plugin = plugins.get(each.getKey()).content();
                 hidden.refuse(plugin.path().toAbsolutePath(), each.getValue(), plugin.isSource());
+                for (Path library : plugin.libraries()) {
+                    hidden.refuse(library, library, false);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

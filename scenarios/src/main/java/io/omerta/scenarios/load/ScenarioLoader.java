@@ -302,7 +302,6 @@ public final class ScenarioLoader {
         if (found.count() > 0 || bound == null) {
             return null;
         }
-        Plugins.warnOfHidden(extensions, bound.value().reading().notes());
         notes.add(bound.value().reading().notes());
         return SchemaVersion.present(Synonyms.once(tree, bound));
     }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 
 /**
@@ -21,6 +21,9 @@ import java.util.zip.ZipException;
  * Copies of one class do no harm, so jars may bring the same version of a library.
  */
 public final class HiddenClasses {
+    /** The program's version of these runs on purpose: it writes a library's log into the run's. */
+    private static final Pattern LOGGING = Pattern.compile("(org\\.slf4j|ch\\.qos\\.logback)\\..*");
+
     private final Map<String, Owned> seen = new TreeMap<>();
 
     private record Owned(Path plugin, String sha256) {}
@@ -36,53 +39,41 @@ public final class HiddenClasses {
         }
         try (FileSystem jar = FileSystems.newFileSystem(classes)) {
             refuseIn(plugin, jar.getPath("/"), false);
-        }
-    }
-
-    /** The first class of a jar or a folder of classes of which the program has another version. */
-    public static Optional<String> firstBehindProgram(Path classes) throws IOException {
-        if (Files.isDirectory(classes)) {
-            return firstBehindProgramIn(classes);
-        }
-        try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-            return firstBehindProgramIn(jar.getPath("/"));
         } catch (ZipException | ProviderNotFoundException noJar) {
-            return Optional.empty(); // a manifest may name any file
+            // A manifest may name any file.
         }
     }
 
-    private static Optional<String> firstBehindProgramIn(Path root) throws IOException {
-        for (String name : PluginSources.classNames(root)) {
-            String file = name.replace('.', '/') + ".class";
-            URL own = name.contains("-") ? null : HiddenClasses.class.getResource("/" + file);
-            // One version of a library may hold a class twice, for two versions of Java.
-            if (own == null
-                    || own.getPath().contains("META-INF/versions/")
-                    || !Files.isRegularFile(root.resolve(file))) {
-                continue;
-            }
-            try (InputStream content = own.openStream()) {
-                if (!Arrays.equals(content.readAllBytes(), Files.readAllBytes(root.resolve(file)))) {
-                    return Optional.of(name);
-                }
-            }
+    private static boolean differsFromProgram(String file, byte[] content) throws IOException {
+        URL own = HiddenClasses.class.getResource("/" + file);
+        // One version of a library may hold a class twice, for two versions of Java.
+        if (own == null || own.getPath().contains("META-INF/versions/")) {
+            return false;
         }
-        return Optional.empty();
+        try (InputStream ours = own.openStream()) {
+            return !Arrays.equals(ours.readAllBytes(), content);
+        }
     }
 
     private void refuseIn(Path plugin, Path root, boolean isSources) throws IOException {
         for (String name : PluginSources.classNames(root)) {
             String file = name.replace('.', '/') + ".class";
             // Not module-info, package-info and what is under META-INF, which many jars have.
-            if (name.contains("-") || !Files.isRegularFile(root.resolve(file))) {
+            if (name.contains("-") || LOGGING.matcher(name).matches() || !Files.isRegularFile(root.resolve(file))) {
                 continue;
             }
-            // A jar may hold the program's own classes, and a project that tests its model has that on the class path.
+            // A project that tests its model has the classes of its sources on the class path, from another compiler.
             if (isSources && name.startsWith("io.omerta.") && HiddenClasses.class.getResource("/" + file) != null) {
                 throw new InvalidInputException("the class " + name + " of " + plugin
                         + " would not run, as the program has one of that name; give it a package of your own");
             }
-            Owned own = new Owned(plugin, TextFile.sha256(Files.readAllBytes(root.resolve(file))));
+            byte[] content = Files.readAllBytes(root.resolve(file));
+            if (!isSources && differsFromProgram(file, content)) {
+                throw new InvalidInputException("the class " + name + " of " + plugin
+                        + " would not run, as Omerta has another version of it; leave that library out to use"
+                        + " Omerta's, or relocate its packages, for example with Maven's Shade plug-in");
+            }
+            Owned own = new Owned(plugin, TextFile.sha256(content));
             Owned first = seen.computeIfAbsent(name, any -> own);
             if (!first.sha256().equals(own.sha256())) {
                 throw new InvalidInputException("the class " + name + " of " + plugin + " would not run, as "
