@@ -345,7 +345,7 @@ class MaelstromIT {
         ids("return {'id': [node.id, body['msg_id']]}");
         user.write(
                 "own.py",
-                "import json, sys, time\nprint(json.dumps({'src': 'n0', 'dest': 'n0', 'body': {'type': 'x', 'in_reply_to': 0}}))\ntime.sleep("
+                "import json, sys, time\nprint(json.dumps({'src': 'n0', 'dest': 'n0', 'body': {'type': 'x', 'in_reply_to': 0}}), flush=True)\ntime.sleep("
                         + setup + ")\n" + user.read("own.py"));
         assertSays(user.omerta(status, "run ~/s.yaml", "workload.clients.until=" + until + " s"), verdict);
     }

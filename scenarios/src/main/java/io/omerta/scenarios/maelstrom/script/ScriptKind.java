@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -78,17 +77,18 @@ public final class ScriptKind implements RuntimeKind {
 
     @Override
     public boolean recognises(String fileName, byte[] head) {
-        return fileNames.matcher(fileName).matches() || namedInterpreter(head).isPresent();
+        return fileNames.matcher(fileName).matches() || !namedInterpreter(head).isEmpty();
     }
 
-    private Optional<String> namedInterpreter(byte[] head) {
+    /** The interpreter of the first line and the words after it; empty if there is none. */
+    private List<String> namedInterpreter(byte[] head) {
         return new String(head, UTF_8)
                 .lines()
                 .limit(1)
                 .filter(line -> line.startsWith("#!"))
                 .flatMap(line -> Arrays.stream(line.substring(2).split("\\s+")))
-                .filter(interpreters.asMatchPredicate())
-                .findFirst();
+                .dropWhile(interpreters.asMatchPredicate().negate())
+                .toList();
     }
 
     @Override
@@ -111,9 +111,10 @@ public final class ScriptKind implements RuntimeKind {
             return program.interpreter();
         }
         try (InputStream script = Files.newInputStream(program.file())) {
-            return List.of(namedInterpreter(script.readNBytes(256))
-                    .filter(ScriptKind::isInstalled)
-                    .orElse(defaultInterpreter));
+            List<String> named = namedInterpreter(script.readNBytes(256));
+            String command = !named.isEmpty() && isInstalled(named.getFirst()) ? named.getFirst() : defaultInterpreter;
+            // Other options, such as Python's -I, would undo what the shim fixes.
+            return this == PYTHON && named.contains("-u") ? List.of(command, "-u") : List.of(command);
         }
     }
 

@@ -22,9 +22,18 @@ import java.util.Objects;
  * @param oldestVersion of the interpreter, such as "Python 3.15"
  */
 public record Shim(Class<?> owner, String resources, List<String> files, String oldestVersion) {
-    /** Fixes the order of sets of strings, local times, and the order in which reads of files end. */
-    private static final Map<String, String> ENVIRONMENT =
-            Map.of("PYTHONHASHSEED", "0", "TZ", "UTC", "UV_THREADPOOL_SIZE", "1", "UV_USE_IO_URING", "0");
+    /** Fixes the order of sets of strings, the buffering of output, local times, and the order in which reads of files end. */
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "PYTHONHASHSEED",
+            "0",
+            "PYTHONUNBUFFERED",
+            "",
+            "TZ",
+            "UTC",
+            "UV_THREADPOOL_SIZE",
+            "1",
+            "UV_USE_IO_URING",
+            "0");
 
     /** @param interpreter its command with options */
     public NodeRuntime open(List<String> interpreter, NodeProgram program) throws NodeFailure {

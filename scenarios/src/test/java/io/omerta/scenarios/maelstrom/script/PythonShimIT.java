@@ -27,7 +27,26 @@ class PythonShimIT {
 
     @BeforeEach
     void findPython() throws Exception {
-        scripts = new Scripts(ScriptKind.PYTHON, folder.resolve("node.py"));
+        scripts = new Scripts(ScriptKind.PYTHON, folder.resolve("node.py"), "-u");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            print('x')                                                       |
+            sys.stdout.buffer.write(b'x\\n')                                |
+            out = open(1, 'w'); print('x', file=out)                         |
+            print('x'); time.sleep(0.25); sys.stdout.flush()                 | 250 x
+            print('x', flush=True)                                           | 0 x
+            print('x'); input()                                              | 0 x
+            sys.stdout.reconfigure(line_buffering=True); print('x')          | 0 x
+            out = open(1, 'w', 1); print('x', file=out)                      | 0 x
+            out = open(1, 'wb', 0); out.write(b'x\\n')                      | 0 x
+            os.write(1, b'x\\n')                                            | 0 x
+            """)
+    void outputLeavesOnlyWhenItWouldLeaveThroughAPipe(String source, String line) throws Exception {
+        Scripts buffered = new Scripts(ScriptKind.PYTHON, folder.resolve("node.py"));
+
+        assertEquals(line == null ? List.of() : List.of(line), buffered.run(IMPORTS + source + "\ntime.sleep(9)"));
     }
 
     @ParameterizedTest

@@ -12,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptRuntimeIT {
     @TempDir
@@ -36,11 +36,16 @@ class ScriptRuntimeIT {
         }
     }
 
-    @Test
-    void aFirstLineThatNamesAnotherComputersInterpreterIsPassedOver() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "#!/no/such/python3\nwhile True: print(input())",
+                "#!/no/such/python3 -u\nimport sys\nfor line in sys.stdin: print(line, end='')"
+            })
+    void aFirstLineThatNamesAnotherComputersInterpreterIsPassedOverButNotItsBuffering(String source) throws Exception {
         Path script = folder.resolve("server");
         Scripts scripts = new Scripts(ScriptKind.PYTHON, script);
-        Files.writeString(script, "#!/no/such/python3\nwhile True: print(input())");
+        Files.writeString(script, source);
         try (NodeRuntime runtime =
                 ScriptKind.PYTHON.open(new NodeProgram(script, List.of(), folder, List.of(), scripts.timeoutNanos))) {
             assertEquals(Scripts.ECHOED, scripts.run(runtime, 1));

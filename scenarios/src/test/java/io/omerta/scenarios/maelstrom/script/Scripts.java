@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs small scripts for a virtual second, in which "a" arrives at 0 ms, and "b" and "ü" together at 100 ms. */
 final class Scripts {
@@ -32,11 +33,11 @@ final class Scripts {
     String errors = "";
 
     /** The system property {@code omerta.python} or {@code omerta.javascript} names another interpreter. */
-    Scripts(ScriptKind kind, Path file) throws InterruptedException {
+    Scripts(ScriptKind kind, Path file, String... options) throws InterruptedException {
         this.kind = kind;
         this.file = file;
-        this.interpreter =
-                List.of(System.getProperty("omerta." + kind.name(), kind == ScriptKind.PYTHON ? "python3" : "node"));
+        String command = System.getProperty("omerta." + kind.name(), kind == ScriptKind.PYTHON ? "python3" : "node");
+        this.interpreter = Stream.concat(Stream.of(command), Stream.of(options)).toList();
         try {
             new ProcessBuilder(interpreter.get(0), "--version").start().waitFor();
         } catch (IOException missing) {

@@ -105,6 +105,8 @@ class _TextInput(io.TextIOBase):
 
 
 def _bytes(descriptor: int) -> Any:
+    if descriptor == 1:
+        return io.BufferedWriter(_Unbuffered(1))  # as on Maelstrom's pipe, a message leaves only with a flush
     stream: Any = _Bytes(descriptor)
     stream.raw = _Unbuffered(descriptor)
     return stream
@@ -116,8 +118,10 @@ def standard(descriptor: int, mode: str = "", buffering: int = -1) -> Any:
         return _Unbuffered(descriptor) if buffering == 0 else _bytes(descriptor)
     if descriptor == 0:
         return _TextInput()
-    errors = "backslashreplace" if descriptor == 2 else "strict"
-    return io.TextIOWrapper(_bytes(descriptor), "utf-8", errors, write_through=True)
+    if descriptor == 2:
+        return io.TextIOWrapper(_bytes(2), "utf-8", "backslashreplace", write_through=True)
+    output = standard(1, "wb", buffering)
+    return io.TextIOWrapper(output, "utf-8", line_buffering=buffering == 1, write_through=buffering == 0)
 
 
 def install() -> None:
@@ -160,7 +164,8 @@ def start() -> None:
     for descriptor, end in enumerate(os.pipe()):
         os.dup2(end, descriptor)
     replace(os, dup2=refusal("redirects a file descriptor", "assign to sys.stdout or sys.stderr"))
+    is_unbuffered = getattr(sys.stdout, "write_through", False)  # by the interpreter's option -u
     for descriptor, name in enumerate(("stdin", "stdout", "stderr")):
-        stream = standard(descriptor)
+        stream = standard(descriptor, buffering=0 if is_unbuffered else -1)
         _originals.append(getattr(sys, name))
         replace(sys, **{name: stream, f"__{name}__": stream})
