@@ -267,8 +267,20 @@ class FindingsIT {
 
         assertSays(hunt(2, "--runs 6 --faults crash", floods), "of 6 runs did not finish", "message storm");
         assertSays(
-                redteam(0, "--attempts 6", floods, "adversary.faults={crash: 1}"),
-                "did not finish, as in a message storm");
+                redteam(2, "--attempts 6", floods, "adversary.faults={crash: 1}"),
+                "did not finish, as in a message storm",
+                "of 6 attempts left a property open; the first had no result");
+    }
+
+    @Test
+    void aSearchForAPlanIsInconclusiveUntilItHasTriedTheCommonFaults() {
+        for (String attacker : List.of("search", "random")) {
+            assertSays(
+                    redteam(2, "--attempts 2 --attacker " + attacker),
+                    "no attempt with a result had ",
+                    "raise --attempts");
+            assertSays(redteam(0, "--attempts 40 --attacker " + attacker), "No win in 40 attempts");
+        }
     }
 
     @Test

@@ -239,9 +239,9 @@ class OwnProtocolAttacksIT {
     @Test
     void aSearchReplaysAndNoticesAChangedAttempt() throws IOException {
         String command = SMALL + "--set workload.file=commit.omt --attacker random ";
-        String log = redteam(0, command + "--attempts 5")
+        String log = redteam(0, command + "--attempts 30")
                 .replaceFirst("(?s).*\nreport +~/(\\S+)index.html.*", "$1attempts.jsonl");
-        assertSays(redteam(0, command + "--replay"), "identical up to attempt 5");
+        assertSays(redteam(0, command + "--replay"), "identical up to attempt 30");
 
         user.write(log, user.read(log).replace("HELD", "WIN"));
         assertSays(redteam(4, command + "--replay"), "attempt 1 differs");

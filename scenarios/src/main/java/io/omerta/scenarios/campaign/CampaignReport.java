@@ -70,6 +70,9 @@ final class CampaignReport {
     private String regression = "";
     private String startsAgain = "";
 
+    /** The common kinds of fault that no world's search by rules has tried; null without such a search. */
+    private @Nullable List<String> untried;
+
     CampaignReport(Target.Heading heading, String attacker, CampaignSettings settings) {
         this.heading = heading;
         this.attacker = attacker;
@@ -83,6 +86,12 @@ final class CampaignReport {
 
     void warn(String sentence) {
         notes.add(RunResult.WARNING + sentence + ".");
+    }
+
+    void searched(List<String> untriedThere) {
+        untried = untried == null
+                ? untriedThere
+                : untried.stream().filter(untriedThere::contains).toList();
     }
 
     void stopped(String reason) {
@@ -213,6 +222,11 @@ final class CampaignReport {
             tables.add(attempts(shown.board));
         }
         boolean isOpen = isStopped || settings.isCancelled() || inconclusive > 0 || shown == null;
+        if (won == 0 && !isOpen && untried != null && !untried.isEmpty()) {
+            warn("inconclusive, because no attempt with a result had " + String.join(", ", untried)
+                    + "; raise --attempts or --budget");
+            isOpen = true;
+        }
         Outcome outcome = won > 0 ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
         return new RunResult(
                 heading.name(),

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -152,28 +152,40 @@ public final class Round implements Closeable {
         return attempt;
     }
 
-    /** Lets a search by rules make its own runs, and stores them. A replay takes other draws wherever the search was resumed. */
-    void search(PlanTarget target, BiConsumer<Budget, Predicate<Attempt>> search) throws IOException {
+    /**
+     * Lets a search by rules make its own runs, and stores them. A replay takes other draws wherever the search was resumed.
+     *
+     * @param search returns the common kinds of fault that it has not tried; until there are none, it cannot be resumed
+     */
+    void search(PlanTarget target, BiFunction<Budget, Predicate<Attempt>, List<String>> search) throws IOException {
         if (!replays() && resumption.of(world.name()).runs() > 0) {
             restoreAll(target);
         } else if (!replays()) {
             log().clear();
         }
+        List<String> untried = List.of();
         boolean goesOn = wantsMore();
         while (goesOn) {
             resumedAfter = board.attempts();
             long nanos = log().hasNext() ? Long.MAX_VALUE : world.cpuNanos() - spentNanos;
-            search.accept(settings.budget(Long.MAX_VALUE, nanos).after(resumedAfter), attempt -> {
-                try {
-                    keep(target, attempt, next());
-                    return wantsMore() && !isResumedHere();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
+            List<String> left =
+                    search.apply(settings.budget(Long.MAX_VALUE, nanos).after(resumedAfter), attempt -> {
+                        try {
+                            keep(target, attempt, next());
+                            return wantsMore() && !isResumedHere();
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    });
+            untried = resumedAfter == 0 ? left : List.of();
             goesOn = board.attempts() > resumedAfter && wantsMore() && isResumedHere();
         }
-        offer(new Resumption.Done(board.attempts(), 0, 0, spentNanos, 0, List.of()));
+        report.searched(untried);
+        if (untried.isEmpty()) {
+            offer(new Resumption.Done(board.attempts(), 0, 0, spentNanos, 0, List.of()));
+        } else {
+            report.startsAgain("its runs so far were too few");
+        }
     }
 
     private boolean isResumedHere() throws IOException {

@@ -113,8 +113,9 @@ public final class ScenarioTarget implements PlanTarget {
     public void counted(Attempt attempt) {
         attempts++;
         isWon |= attempt.status() == Attempt.Status.WIN;
-        if (attempt.reason().startsWith(UNDECIDED) && undecided++ == 0) {
-            firstUndecided = attempt.reason();
+        boolean isAborted = !attempt.proposal().isWritten() && attempt.reason().equals(PlanTrials.ABORTED);
+        if ((isAborted || attempt.reason().startsWith(UNDECIDED)) && undecided++ == 0) {
+            firstUndecided = isAborted ? "no result" : attempt.reason();
         }
     }
 
@@ -230,10 +231,11 @@ public final class ScenarioTarget implements PlanTarget {
      * Lets the fuzzer attack, until a property is violated. That plan is judged like a written one.
      *
      * @param continues receives each attempt
+     * @return the common kinds of fault that it has not tried
      */
-    void search(AttackerKind kind, long seed, Budget budget, Predicate<Attempt> continues) {
+    List<String> search(AttackerKind kind, long seed, Budget budget, Predicate<Attempt> continues) {
         AtomicLong numbers = new AtomicLong(budget.runs());
-        trials.search(kind != AttackerKind.RANDOM, seed, budget, run -> {
+        return trials.search(kind != AttackerKind.RANDOM, seed, budget, run -> {
             long number = numbers.incrementAndGet();
             Proposal proposal = Proposal.drawn(run.plan());
             boolean held = run.won().isEmpty();

@@ -210,18 +210,21 @@ public final class PlanTrials {
      * Lets the fuzzer propose plans.
      *
      * @param continues receives each run, whose violations have had no control yet
+     * @return the common kinds of fault that no run with a result had
      */
-    public void search(boolean isGuided, long seed, Budget budget, Predicate<Run> continues) {
-        Hunt.run(
-                base.with("seed", Long.toString(seed)).loadAs(scenario.name()),
-                means,
-                isGuided ? Hunt.Mode.GUIDED_PLANS : Hunt.Mode.RANDOM_PLANS,
-                new Trials(budget),
-                (draft, trial, covered) -> {
-                    if ((trial != null || !budget.isOver()) && !continues.test(judged(moves.of(draft), trial))) {
-                        budget.end();
-                    }
-                });
+    public List<String> search(boolean isGuided, long seed, Budget budget, Predicate<Run> continues) {
+        return Hunt.run(
+                        base.with("seed", Long.toString(seed)).loadAs(scenario.name()),
+                        means,
+                        isGuided ? Hunt.Mode.GUIDED_PLANS : Hunt.Mode.RANDOM_PLANS,
+                        new Trials(budget),
+                        (draft, trial, covered) -> {
+                            if ((trial != null || !budget.isOver())
+                                    && !continues.test(judged(moves.of(draft), trial))) {
+                                budget.end();
+                            }
+                        })
+                .untried();
     }
 
     /** The smallest plan found that violates the same property, within the means and with a control that holds. */
