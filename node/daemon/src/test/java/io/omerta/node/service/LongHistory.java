@@ -12,6 +12,8 @@ import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.v3.LedgerSetup;
 import io.omerta.protocol.peer.v3.PeerLedger;
 import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
@@ -97,7 +99,12 @@ final class LongHistory {
 
     private void rentForDays(int statements, LongConsumer progress) {
         Identity steward = accounts.get(0);
-        Hash head = ledger.node().history().heads(steward.id).get(0);
+        History history = ledger.node().history();
+        // A steward has two chains, and seals belong to the one without witnesses.
+        Hash head = history.heads(steward.id).stream()
+                .filter(end -> history.fact(end) instanceof Fact.StewardAct act && !act.isWitnessed())
+                .findFirst()
+                .orElse(null);
         for (Identity account : accounts.subList(1, accounts.size())) {
             head = give(steward.author.firstAdmission(head, account.id, V3Network.GRANT_MICROS));
         }
