@@ -178,6 +178,17 @@ class LibraryPluginIT {
         assertEquals(before, identity());
     }
 
+    @Test
+    void aClassThatOnlyTheFolderAroundAJarHasDoesNotRun() throws IOException {
+        String source = user.write("Dispenser.java", LIBRARY.formatted(1)).toString();
+        String classPath = System.getProperty("java.class.path");
+        tool("javac", "-proc:none", "-cp", classPath, "-d", user.folder().toString(), source);
+        naming("tickets.jar", ".");
+
+        assertSays(
+                user.omerta(3, "run ~/s.yaml"), "the class tickets.Dispenser is at", "put it into the plug-in's jar");
+    }
+
     /** Writes a jar that has only a manifest. */
     private void naming(String jar, String classPath) throws IOException {
         Path manifest = user.write("manifest", "Class-Path: " + classPath + "\n");
@@ -198,7 +209,9 @@ class LibraryPluginIT {
         assertSays(user.omerta(3, "run ~/s.yaml", "plugins+=jackson-old.jar"), refusal, "core.Versioned", "relocate");
         naming("tickets.jar", "real.jar between.jar");
         jar("real.jar", 1);
-        assertSays(user.omerta(3, "run ~/s.yaml"), refusal);
+        String refused = user.omerta(3, "run ~/s.yaml");
+        assertSays(refused, refusal);
+        assertFalse(refused.contains("unknown"), refused);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.scenarios.load.plugin.HiddenClasses;
 import io.omerta.scenarios.load.plugin.PluginClasses;
 import io.omerta.scenarios.load.plugin.PluginContent;
+import io.omerta.scenarios.load.plugin.PluginLoader;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -17,7 +18,6 @@ import io.omerta.sim.schema.text.YamlNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -164,8 +164,10 @@ final class Plugins {
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
+                List<Path> recorded = new ArrayList<>(classes.values());
+                plugins.forEach(each -> recorded.addAll(each.content().libraries()));
                 known = new Extensions(
-                        new URLClassLoader(urls.toArray(URL[]::new), Plugins.class.getClassLoader()),
+                        new PluginLoader(urls, recorded),
                         urls.stream().map(URL::toString).toList(),
                         libraries);
                 if (urls.size() == plugins.size()) {

@@ -169,7 +169,11 @@ public final class ScenarioLoader {
                 tree = Synonyms.apply(override, override.adds() ? withDefault(tree, override) : tree, problems);
             }
         }
+        int earlier = problems.count();
         extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
+        if (problems.count() > earlier) {
+            Refusal.ofAny(problems); // all that the plug-ins add would be unknown
+        }
         SchemaNode.Bound<Fields> base = readTree(tree, problems);
         if (base == null) {
             Refusal.ofAny(problems);

@@ -46,8 +46,9 @@ public final class HiddenClasses {
 
     private static boolean differsFromProgram(String file, byte[] content) throws IOException {
         URL own = HiddenClasses.class.getResource("/" + file);
-        // One version of a library may hold a class twice, for two versions of Java.
-        if (own == null || own.getPath().contains("META-INF/versions/")) {
+        // One version of a library may hold a class twice, for two versions of Java. The JDK's classes come first in
+        // any program.
+        if (own == null || own.getProtocol().equals("jrt") || own.getPath().contains("META-INF/versions/")) {
             return false;
         }
         try (InputStream ours = own.openStream()) {
