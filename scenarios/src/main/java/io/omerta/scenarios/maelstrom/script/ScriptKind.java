@@ -114,7 +114,9 @@ public final class ScriptKind implements RuntimeKind {
             List<String> named = namedInterpreter(script.readNBytes(256));
             String command = !named.isEmpty() && isInstalled(named.getFirst()) ? named.getFirst() : defaultInterpreter;
             // Other options, such as Python's -I, would undo what the shim fixes.
-            return this == PYTHON && named.contains("-u") ? List.of(command, "-u") : List.of(command);
+            boolean isUnbuffered =
+                    this == PYTHON && named.stream().anyMatch(word -> word.matches("-[bBdEIOPqsSv]*u.*"));
+            return isUnbuffered ? List.of(command, "-u") : List.of(command);
         }
     }
 

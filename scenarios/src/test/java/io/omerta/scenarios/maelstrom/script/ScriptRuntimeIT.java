@@ -40,7 +40,7 @@ class ScriptRuntimeIT {
     @ValueSource(
             strings = {
                 "#!/no/such/python3\nwhile True: print(input())",
-                "#!/no/such/python3 -u\nimport sys\nfor line in sys.stdin: print(line, end='')"
+                "#!/no/such/python3 -Bu\nimport sys\nfor line in sys.stdin: print(line, end='')"
             })
     void aFirstLineThatNamesAnotherComputersInterpreterIsPassedOverButNotItsBuffering(String source) throws Exception {
         Path script = folder.resolve("server");
