@@ -284,6 +284,29 @@ class FindingsIT {
     }
 
     @Test
+    void aRareKindOfFaultMustBeTriedIfItIsNamed() {
+        String named = "adversary.faults={crash: 1, reorder: 1, duplicate: 1, loss: 1}";
+
+        assertSays(hunt(2, "--runs 2", named), "did not try ");
+        assertSays(hunt(0, "--runs 3", named), "3 runs");
+    }
+
+    @Test
+    void aFaultThatCouldNeverBeTriedIsRefused() throws IOException {
+        user.write("s.yaml", """
+                schema_version: 3
+                duration: 20 min
+                network: {preset: omerta, nodes: 6}
+                workload: {type: sessions, sessions: 1}
+                then: {after: 1 min, sessions: 1}
+                adversary: {faults: {pause: 1, crash-stop: 1}}
+                """);
+
+        assertSays(hunt(3, "--runs 9"), "crash-stop never ends");
+        assertSays(redteam(3, "--attempts 9"), "crash-stop never ends");
+    }
+
+    @Test
     void runsWithoutAVerdictStillCountAfterAnInterruption() throws IOException {
         String floods = "workload.quirk=floods-after-crash";
         String stored =

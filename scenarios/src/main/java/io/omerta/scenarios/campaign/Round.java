@@ -180,7 +180,9 @@ public final class Round implements Closeable {
             untried = resumedAfter == 0 ? left : List.of();
             goesOn = board.attempts() > resumedAfter && wantsMore() && isResumedHere();
         }
-        report.searched(untried);
+        if (board.attempts() > 0) {
+            report.searched(untried);
+        }
         if (untried.isEmpty()) {
             offer(new Resumption.Done(board.attempts(), 0, 0, spentNanos, 0, List.of()));
         } else {

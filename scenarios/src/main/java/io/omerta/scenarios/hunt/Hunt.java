@@ -235,6 +235,11 @@ public final class Hunt {
     }
 
     static Result run(Scenario scenario, Means means, Mode mode, Trials trials, Watcher watcher) {
+        if (scenario.mesh().recovery() != null
+                && means.faults().after(List.of()).contains(FaultKind.CRASH_STOP)) {
+            throw new InvalidInputException(scenario.name()
+                    + ": the fault crash-stop never ends, so \"then\" could never begin; remove one of the two");
+        }
         // A run that nobody wants in the end must not spend a language model's budget.
         boolean hasAgents = !AgentServices.agentsOf(scenario).isEmpty();
         try (OrderedRuns<Ended> runs = new OrderedRuns<>(hasAgents ? 1 : trials.threads())) {

@@ -129,7 +129,7 @@ final class RuleDraws {
     List<FaultKind> mainKinds() {
         List<FaultKind> useful = kindsAfter(List.of());
         List<FaultKind> common =
-                useful.stream().filter(kind -> share(kind) >= COMMON_SHARE).toList();
+                useful.stream().filter(kind -> weight(kind) >= COMMON_SHARE).toList();
         return common.isEmpty() ? useful : common;
     }
 
