@@ -31,7 +31,8 @@ else
     layer /usr
     layer /var
     mount -t tmpfs run /run
-    dpkg -i "$program" >/dev/null
+    # This computer has a Java 25, but perhaps not from a package.
+    dpkg -i --ignore-depends=openjdk-25-jre-headless "$program" >/dev/null
     unset JAVA_HOME
 fi
 export HOMES="$scratch/home"

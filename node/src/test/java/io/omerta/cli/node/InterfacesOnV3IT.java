@@ -397,7 +397,7 @@ class InterfacesOnV3IT {
         assertTrue(images.contains("shared") && !images.contains("with-login"), images);
         JsonNode refusal = rpc(
                 "tools/call", Map.of("name", "machine_rent", "arguments", Map.of("minutes", 5, "image", "with-login")));
-        assertTrue(refusal.toString().contains("shares its own saved images with --image"), refusal.toString());
+        assertTrue(refusal.toString().contains("shares its saved and private images with --image"), refusal.toString());
         tool("node_status", Map.of());
         tool("node_wallet", Map.of());
         tool("machine_save", Map.of("machine", vm, "name", "reused"));
@@ -414,7 +414,7 @@ class InterfacesOnV3IT {
                         == 0);
         command("machine", "save", vm, "reused");
         refusal = rpc("tools/call", Map.of("name", "swarm_retry", "arguments", Map.of("job", ended, "sum", "2")));
-        assertTrue(refusal.toString().contains("shares its own saved images with --image"), refusal.toString());
+        assertTrue(refusal.toString().contains("shares its saved and private images with --image"), refusal.toString());
         network.run("machine", "bob", List.of("image", "remove", "small")).refused("could not be saved without it");
         tool("machine_release", Map.of("machine", vm));
 

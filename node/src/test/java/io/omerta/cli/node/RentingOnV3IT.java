@@ -66,7 +66,7 @@ class RentingOnV3IT {
     }
 
     private void admitBob() throws InterruptedException {
-        network.run("ann", "admit", network.key("bob")).succeeded();
+        network.admit("ann", "bob");
         network.await("bob has his grant", () -> balance("bob", "bob") == GRANT);
     }
 
