@@ -199,8 +199,8 @@ class InterfacesOnV3IT {
     void everyRouteWorks() throws Exception {
         assertTrue(route("bob", "version", Map.of()).path("ready").asBoolean());
         assertEquals(1, route("bob", "offers", Map.of()).path("offers").size());
-        assertEquals(
-                "small", route("bob", "images", Map.of()).at("/images/0/name").asText());
+        // The other tests leave saved images on the same node.
+        assertTrue(route("bob", "images", Map.of()).findValuesAsText("name").contains("small"));
         String vm = route("bob", "request", SMALL).path("id").asText();
         for (String name : List.of("find", "keep")) {
             route("bob", name, Map.of("id", vm));
