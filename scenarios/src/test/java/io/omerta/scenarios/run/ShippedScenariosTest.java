@@ -74,8 +74,15 @@ class ShippedScenariosTest {
                 traces(run(alternatives(ScenarioLoader.load(file, other)).get(0), ReferenceKernel::new)));
     }
 
+    /** A scenario of which scaling leaves too little, such as one short rental, is compared as it is written. */
     private static void assertKernelsAgree(Path file) {
-        List<String> scaling = scaling(file);
+        if (!assertKernelsAgree(file, scaling(file))) {
+            assertKernelsAgree(file, List.of());
+        }
+    }
+
+    /** Returns false if the scaling leaves too few events to compare. */
+    private static boolean assertKernelsAgree(Path file, List<String> scaling) {
         List<Scenario> fast = alternatives(ScenarioLoader.load(file, scaling));
         List<Scenario> reference = runBy("reference", file, scaling, fast);
         List<Scenario> compared = runBy("compared", file, scaling, fast);
@@ -89,8 +96,10 @@ class ShippedScenariosTest {
             long events = expected.stream()
                     .mapToLong(findings -> findings.trace().events())
                     .sum();
-            assertTrue(
-                    events >= fewestEvents(scenario), () -> file + " scaled down does nothing: " + events + " events");
+            if (!scaling.isEmpty() && events < fewestEvents(scenario)) {
+                return false;
+            }
+            assertTrue(events > 0, () -> file + " does nothing");
             assertTrue(events < MOST_EVENTS, () -> file + " is not small when scaled down: " + events + " events");
             assertEquals(List.of(), sharedLabels(expected.get(0)), "metrics that a reader cannot tell apart");
 
@@ -102,6 +111,7 @@ class ShippedScenariosTest {
                 assertEquals(seen(expected), seen(actual), queue.name());
             }
         }
+        return true;
     }
 
     private static List<String> sharedLabels(ReplicationFindings findings) {
@@ -137,8 +147,8 @@ class ShippedScenariosTest {
             return switch (economy.study().type()) {
                 case "society" -> List.of("economy.days=150", "replications=" + Math.min(2, scenario.replications()));
                 case "cloud-impact", "cloud-sweep" -> List.of("economy.hours=60", "replications=2");
-                case "reliability-market", "reliability-premium", "reliability-equilibrium" -> List.of(
-                        "economy.rounds=1", "replications=2");
+                case "reliability-market", "reliability-premium", "reliability-equilibrium" ->
+                    List.of("economy.rounds=1", "replications=2");
                 case "nodes" -> List.of("duration=6 d", "warm_up=0 s", "replications=1");
                 case "compute-market" -> List.of("economy.days=10", "replications=2");
                 default -> List.of("replications=2"); // a table, or a few rounds
