@@ -90,9 +90,7 @@ class EventExportTest {
 
     @Test
     void nodesHaveTheNamesThatTheScenarioGivesThem() throws IOException {
-        export(
-                Runs.scenario(
-                        """
+        export(Runs.scenario("""
                         schema_version: 1
                         replications: 1
                         network:
@@ -102,9 +100,7 @@ class EventExportTest {
                             - {id: left, region: europe, connection: fiber}
                             - {id: right, region: europe, connection: fiber}
                         workload: {type: gossip, fanout: 1, messages: 1}
-                        """),
-                new CancellationToken(),
-                -1);
+                        """), new CancellationToken(), -1);
 
         JsonNode begins = lines().get(0);
         JsonNode told = lines().get(1);
@@ -147,12 +143,13 @@ class EventExportTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aFullDiskIsNoFaultOfTheRun() throws IOException {
-        Files.createSymbolicLink(folder.resolve(".events-000000-000000"), Path.of("/dev/full"));
+        Path link = Files.createSymbolicLink(folder.resolve(".events-000000-000000"), Path.of("/dev/full"));
 
         String message = String.valueOf(assertThrows(
                         InvalidInputException.class,
                         () -> export(Runs.scenario(Runs.GOSSIP), new CancellationToken(), -1))
                 .getMessage());
+        Files.deleteIfExists(link); // JUnit would warn of it
 
         assertTrue(
                 message.contains("; free disk space, choose another folder with --out DIR, or omit --events"), message);
